@@ -54,6 +54,9 @@ public final class KvNode implements Closeable {
     /** Before {@link #transport}; for the loop alone. */
     private final CoalescingOutbox outbox;
 
+    /** Before {@link #outbox}; for the loop alone. */
+    private final PacingOutbox pacing;
+
     private final HttpFront http;
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeLog log;
@@ -132,6 +135,7 @@ public final class KvNode implements Closeable {
         ThreadWorkers workers = new ThreadWorkers(loop);
         transport = new TcpTransport(config.listen(), wire, Map.of(), refusals, loop::fail);
         outbox = new CoalescingOutbox(transport);
+        pacing = new PacingOutbox(outbox, loop::now);
         open.push(transport);
         http = new HttpFront(config.clients(), config.http(), config.security(), refusals);
         open.push(http);
@@ -306,7 +310,7 @@ public final class KvNode implements Closeable {
     private RaftNode replica(FileDisk disk, ThreadWorkers workers, StateMachine machine) throws IOException {
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
         MeasuredDisk measured = new MeasuredDisk(disk, this::synced);
-        return new RaftNode(config.raft(), loop.now(), measured, workers, outbox, machine, random, this::happened);
+        return new RaftNode(config.raft(), loop.now(), measured, workers, pacing, machine, random, this::happened);
     }
 
     /** On the loop. */
@@ -352,12 +356,15 @@ public final class KvNode implements Closeable {
 
         @Override
         public long nextWake() {
-            return Math.min(server.nextWake(), outbox.nextWake());
+            return Math.min(server.nextWake(), Math.min(pacing.nextWake(), outbox.nextWake()));
         }
 
         @Override
         public void flush() {
             server.flush();
+            pacing.follow(
+                    server.node().id(), server.node().term(), server.node().configuration());
+            pacing.flush();
             outbox.flush(loop.now());
             backend.deliver();
             AddressBook found = server.node().addresses();
@@ -401,6 +408,7 @@ public final class KvNode implements Closeable {
         public void receive(Identity from, Message message) {
             loop.bring(now -> {
                 if (server.node().mayReceive(from, message)) {
+                    pacing.heard(message);
                     server.receive(now, message);
                 } else {
                     view.dropsMessageOfStranger();
