@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -22,6 +23,7 @@ import java.util.zip.CRC32C;
  */
 public final class PromiseNote {
     private static final String FILE = ".promised";
+    private static final int SECTOR_BYTES = 512;
 
     private final Path directory;
     private Map<Identity, Promised> written = Map.of();
@@ -60,10 +62,20 @@ public final class PromiseNote {
                 .append(' ')
                 .append(promised.index())
                 .append('\n'));
-        Path next = directory.resolve(FILE + ".tmp");
-        Files.writeString(next, lines + checksum(lines.toString()), ISO_8859_1);
-        Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        replace(lines + checksum(lines.toString()));
         written = Map.copyOf(promises);
+    }
+
+    /** In place if one sector covers the old note: a new file is written out at once and frees a block, and syncs of the log wait for both. */
+    private void replace(String text) throws IOException {
+        Path path = directory.resolve(FILE);
+        if (text.length() <= SECTOR_BYTES && Files.exists(path) && Files.size(path) == text.length()) {
+            Files.writeString(path, text, ISO_8859_1, StandardOpenOption.WRITE);
+        } else {
+            Path next = directory.resolve(FILE + ".tmp");
+            Files.writeString(next, text, ISO_8859_1);
+            Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     private static String checksum(String lines) {

@@ -29,6 +29,16 @@ class PromiseNoteTest {
     }
 
     @Test
+    void a_note_replaces_one_of_any_length() throws IOException {
+        PromiseNote note = new PromiseNote(directory);
+        for (long index : new long[] {1, 2, 3, 4, 1_000_000, 5}) {
+            Map<Identity, Promised> promises = Map.of(new Identity(7, NodeId.of(2), 22), new Promised(3, index));
+            note.write(promises);
+            assertThat(new PromiseNote(directory).read(7)).isEqualTo(promises);
+        }
+    }
+
+    @Test
     void a_note_that_is_not_whole_says_nothing() throws IOException {
         new PromiseNote(directory).write(PROMISES);
         Path file = directory.resolve(".promised");
