@@ -83,11 +83,11 @@ final class AccessControl {
     }
 
     private static Right rightOf(Collection<String> names) {
-        boolean administers = names.stream().anyMatch(name -> name.equals("admin") || name.matches("node-[0-9]+"));
-        if (administers) {
-            return Right.ADMINISTER;
+        if (names.isEmpty()) {
+            return Right.NOTHING;
         }
-        return names.isEmpty() ? Right.NOTHING : Right.USE;
+        boolean administers = names.stream().anyMatch(name -> name.equals("admin") || name.matches("node-[0-9]+"));
+        return administers ? Right.ADMINISTER : Right.USE;
     }
 
     /** The token in the header; null if there is none. */

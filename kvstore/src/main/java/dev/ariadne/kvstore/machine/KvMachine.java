@@ -2,7 +2,6 @@ package dev.ariadne.kvstore.machine;
 
 import static com.google.common.base.Verify.verify;
 
-import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.ariadne.kvstore.command.Command;
 import dev.ariadne.kvstore.command.KvCodec;
@@ -23,16 +22,19 @@ import dev.ariadne.kvstore.machine.Sessions.Session;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Iterator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /** Runs committed entries over a {@link KvState}: a pure function of the entries, with no time and no chance. */
 public final class KvMachine {
-    /** What all entries up to {@link KvState#applied} made, but for {@link #sessions}. */
-    private KvState state;
+    /** As in {@link KvState}, like the next three. */
+    private long applied;
 
+    private long digest;
+    private final KeysInUse keys;
     private final SessionsInUse sessions;
 
     private final RecentChanges recent;
@@ -44,17 +46,15 @@ public final class KvMachine {
      * @param changesMax most changes that are remembered for those who watch
      */
     public KvMachine(int sessionsMax, int changesMax) {
-        state = KvState.initial(sessionsMax);
-        sessions = new SessionsInUse(state.sessions());
+        KvState initial = KvState.initial(sessionsMax);
+        keys = new KeysInUse(initial.map());
+        sessions = new SessionsInUse(initial.sessions());
         recent = new RecentChanges(changesMax);
     }
 
     /** The present state; it stays as it is while the machine goes on. */
     public KvState state() {
-        if (state.sessions() != sessions.table()) {
-            state = state.withSessions(sessions.table());
-        }
-        return state;
+        return new KvState(applied, digest, keys.tree(), sessions.table());
     }
 
     /**
@@ -65,22 +65,22 @@ public final class KvMachine {
      */
     public @Nullable Result apply(Entry entry) {
         long index = entry.index();
-        verify(index == state.applied() + 1, "entry %s applied after index %s", entry.id(), state.applied());
+        verify(index == applied + 1, "entry %s applied after index %s", entry.id(), applied);
         Result result = entry.data().isEmpty() ? null : execute(index, decode(entry));
-        long digest = chain(state.digest(), index, entry.data(), result);
-        state = new KvState(index, digest, state.map(), state.sessions());
+        digest = chain(digest, index, entry.data(), result);
+        applied = index;
         return result;
     }
 
     /** Reads what all entries up to the last applied one left; a watch does not wait. */
     public Result read(Read read) {
         if (read instanceof Get get) {
-            Stored stored = state.map().get(get.key());
+            Stored stored = keys.get(get.key());
             return stored == null ? new Result.Value(null, 0) : new Result.Value(stored.value(), stored.revision());
         } else if (read instanceof Range range) {
-            return Pages.of(state, range);
+            return Pages.of(state(), range);
         } else if (read instanceof Watch watch) {
-            return recent.after(watch, state.applied());
+            return recent.after(watch, applied);
         } else if (read instanceof Stale stale) {
             return read(stale.read());
         } else if (read instanceof Leased leased) {
@@ -106,9 +106,11 @@ public final class KvMachine {
         try {
             KvState read = KvSnapshot.read(pieces);
             check(read.applied() == lastIndex, "it ends at index " + read.applied());
-            int max = state.sessions().max();
+            int max = sessions.table().max();
             check(read.sessions().max() == max, "it allows " + read.sessions().max() + " sessions, not " + max);
-            state = read;
+            applied = read.applied();
+            digest = read.digest();
+            keys.replace(read.map());
             sessions.replace(read.sessions());
             recent.restart(lastIndex);
         } catch (CodecException e) {
@@ -162,7 +164,7 @@ public final class KvMachine {
             set(index, put.key(), put.value());
             return new Result.Written(index);
         }
-        Stored stored = state.map().get(update.key());
+        Stored stored = keys.get(update.key());
         if (update instanceof Delete delete) {
             set(index, delete.key(), null);
             return new Result.Deleted(stored != null);
@@ -185,23 +187,23 @@ public final class KvMachine {
 
     /** Sets a key, or removes it. To remove what is not there is no change. */
     private void set(long index, Bytes key, @Nullable Bytes value) {
-        TreePMap<Bytes, Stored> map = state.map();
         if (value != null) {
-            state = state.withMap(map.plus(key, new Stored(value, index)));
-        } else if (map.containsKey(key)) {
-            state = state.withMap(map.minus(key));
+            keys.put(key, new Stored(value, index));
+        } else if (keys.get(key) != null) {
+            keys.remove(key);
         } else {
             return;
         }
         recent.add(new Change(key, value, index));
     }
 
+    /** In one piece, which is hashed faster than its parts. */
     private static long chain(long digest, long index, Bytes command, @Nullable Result result) {
-        Hasher hasher = Hashing.murmur3_128().newHasher().putLong(digest).putLong(index);
-        hasher.putInt(command.length()).putBytes(command.buffer());
-        if (result != null) {
-            hasher.putBytes(KvCodec.encode(result).buffer());
-        }
-        return hasher.hash().asLong();
+        Bytes answer = result == null ? Bytes.EMPTY : KvCodec.encode(result);
+        ByteBuffer link = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + command.length() + answer.length());
+        link.order(ByteOrder.LITTLE_ENDIAN).putLong(digest).putLong(index).putInt(command.length());
+        command.putInto(link);
+        answer.putInto(link);
+        return Hashing.murmur3_128().hashBytes(link.flip()).asLong();
     }
 }

@@ -44,8 +44,4 @@ public record KvState(long applied, long digest, TreePMap<Bytes, Stored> map, Se
     KvState withMap(TreePMap<Bytes, Stored> changed) {
         return new KvState(applied, digest, changed, sessions);
     }
-
-    KvState withSessions(Sessions changed) {
-        return new KvState(applied, digest, map, changed);
-    }
 }

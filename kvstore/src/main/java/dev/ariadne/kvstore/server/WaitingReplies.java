@@ -3,9 +3,8 @@ package dev.ariadne.kvstore.server;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.raft.log.EntryId;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -15,42 +14,44 @@ import java.util.function.LongUnaryOperator;
  * entry, or the place is jumped, its command may still come back under a later leader, so it learns that nobody knows.
  */
 final class WaitingReplies {
-    private record Waiting(long term, RequestId id, Consumer<KvReply> reply) {}
+    private record Waiting(long term, long index, RequestId id, Consumer<KvReply> reply) {}
 
     private final Answers answers;
 
-    /** By the index of the entry, which is not applied yet. Invariant: terms do not fall as indexes rise. */
-    private final TreeMap<Long, Waiting> byIndex = new TreeMap<>();
+    /** For entries that are not applied yet. Invariant: indexes rise, and terms do not fall. */
+    private final Deque<Waiting> queue = new ArrayDeque<>();
 
     WaitingReplies(Answers answers) {
         this.answers = answers;
     }
 
     int size() {
-        return byIndex.size();
+        return queue.size();
     }
 
     /** Waits for an entry that the leader, which this is, just created: whatever had that place or a later one is gone. */
     void add(EntryId entry, RequestId id, Consumer<KvReply> reply) {
-        giveUp(byIndex.tailMap(entry.index(), true));
-        byIndex.put(entry.index(), new Waiting(entry.term(), id, reply));
+        while (!queue.isEmpty() && queue.getLast().index() >= entry.index()) {
+            giveUp(queue.removeLast());
+        }
+        queue.add(new Waiting(entry.term(), entry.index(), id, reply));
     }
 
     /** @param reply what to say to who waits for this entry, if anybody does */
     void applied(EntryId entry, Function<RequestId, KvReply> reply) {
-        giveUp(byIndex.headMap(entry.index(), false));
-        Waiting waiting = byIndex.get(entry.index());
-        if (waiting != null && waiting.term() == entry.term()) {
-            byIndex.remove(entry.index());
+        giveUpTo(entry.index() - 1);
+        Waiting waiting = queue.peekFirst();
+        if (waiting != null && waiting.index() == entry.index() && waiting.term() == entry.term()) {
+            queue.removeFirst();
             answers.add(waiting.reply(), reply.apply(waiting.id()));
         } else {
-            giveUp(byIndex.headMap(entry.index(), true));
+            giveUpTo(entry.index());
         }
     }
 
     /** A snapshot replaced all entries up to here. */
     void restored(long lastIndex) {
-        giveUp(byIndex.headMap(lastIndex, true));
+        giveUpTo(lastIndex);
     }
 
     /**
@@ -60,22 +61,24 @@ final class WaitingReplies {
      * @param termAt the term of each entry that the log holds; zero for any other
      */
     void keepOnly(LongUnaryOperator termAt) {
-        while (!byIndex.isEmpty()
-                && termAt.applyAsLong(byIndex.lastKey())
-                        != byIndex.lastEntry().getValue().term()) {
-            giveUp(byIndex.tailMap(byIndex.lastKey(), true));
+        while (!queue.isEmpty()
+                && termAt.applyAsLong(queue.getLast().index())
+                        != queue.getLast().term()) {
+            giveUp(queue.removeLast());
         }
     }
 
     void giveUpAll() {
-        giveUp(byIndex);
+        giveUpTo(Long.MAX_VALUE);
     }
 
-    private void giveUp(SortedMap<Long, Waiting> gone) {
-        for (Map.Entry<Long, Waiting> waiting : gone.entrySet()) {
-            RequestId id = waiting.getValue().id();
-            answers.add(waiting.getValue().reply(), new KvReply.Unknown(id));
+    private void giveUpTo(long index) {
+        while (!queue.isEmpty() && queue.getFirst().index() <= index) {
+            giveUp(queue.removeFirst());
         }
-        gone.clear();
+    }
+
+    private void giveUp(Waiting waiting) {
+        answers.add(waiting.reply(), new KvReply.Unknown(waiting.id()));
     }
 }

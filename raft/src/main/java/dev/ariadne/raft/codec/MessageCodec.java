@@ -86,9 +86,17 @@ public final class MessageCodec {
      * @throws IllegalArgumentException if the frame would be longer than {@link #FRAME_BYTES_MAX}
      */
     public static byte[] encode(long clusterId, Message message) {
-        ByteWriter out = new ByteWriter();
+        ByteWriter out = new ByteWriter(room(message));
         encode(clusterId, message, out);
         return out.toByteArray();
+    }
+
+    /** A guess at the length of a frame, so that one with many entries is not copied again and again as it grows. */
+    private static int room(Message message) {
+        long entries = message instanceof AppendEntries m
+                ? Entry.payloadSize(m.entries()) + 32L * m.entries().size()
+                : 0;
+        return (int) Math.min(FRAME_BYTES_MAX, 128 + entries);
     }
 
     /** As {@link #encode(long, Message)}, behind what was written before. */

@@ -12,15 +12,16 @@ final class ServerJvm {
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
     /** All but the collector. */
-    static final List<String> HEAP = heap();
+    static final List<String> COMMON = common();
 
     static final List<String> OPTIONS =
-            ImmutableList.<String>builder().addAll(HEAP).add("-XX:+UseG1GC").build();
+            ImmutableList.<String>builder().addAll(COMMON).add("-XX:+UseG1GC").build();
 
     private ServerJvm() {}
 
-    private static List<String> heap() {
-        List<String> options = new ArrayList<>(List.of("-Xms512m", "-Xmx512m"));
+    private static List<String> common() {
+        List<String> options =
+                new ArrayList<>(List.of("-Xms512m", "-Xmx512m", "-Dio.netty.leakDetection.level=disabled"));
         try {
             if (Files.readString(HUGE_PAGES).contains("[madvise]")) {
                 options.add("-XX:+UseTransparentHugePages");

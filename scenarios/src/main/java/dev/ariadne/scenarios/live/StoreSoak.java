@@ -65,7 +65,7 @@ public final class StoreSoak {
 
     /** Puts, prints how that goes, and restarts. */
     public void run() throws IOException, InterruptedException {
-        List<String> jvm = new ArrayList<>(ServerJvm.HEAP);
+        List<String> jvm = new ArrayList<>(ServerJvm.COMMON);
         jvm.addAll(options.jvm);
         jvm.add(JvmLog.option(options.directory));
         try (LiveCluster cluster = new LiveCluster(options.directory, BenchedStore.NODES, nodeMain, jvm);
