@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 interface BenchedStore extends Closeable {
     int NODES = 3;
 
+    String OURS = "ariadne";
+    String ETCD_GRPC = "etcd gRPC";
+
     String name();
 
     /** Where its leader serves clients; nothing while there is none. */
@@ -55,7 +58,7 @@ interface BenchedStore extends Closeable {
         return new BenchedStore() {
             @Override
             public String name() {
-                return "ariadne";
+                return OURS;
             }
 
             @Override
@@ -106,11 +109,11 @@ interface BenchedStore extends Closeable {
     }
 
     private static BenchedStore etcd(Path directory, boolean grpc) throws IOException {
-        EtcdCluster cluster = new EtcdCluster(directory.resolve("etcd"));
+        EtcdCluster cluster = new EtcdCluster(directory.resolve(grpc ? "etcd-grpc" : "etcd-json"));
         return new BenchedStore() {
             @Override
             public String name() {
-                return grpc ? "etcd gRPC" : "etcd JSON";
+                return grpc ? ETCD_GRPC : "etcd JSON";
             }
 
             @Override

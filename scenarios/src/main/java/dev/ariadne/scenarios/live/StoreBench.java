@@ -1,17 +1,17 @@
 package dev.ariadne.scenarios.live;
 
+import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.ariadne.raft.host.Address;
 import dev.ariadne.scenarios.live.LoadGenerator.Load;
+import dev.ariadne.scenarios.live.StoreFigures.Case;
+import dev.ariadne.scenarios.live.StoreFigures.Measured;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,20 +55,17 @@ public final class StoreBench {
 
     private static final Duration START_MAX = Duration.ofSeconds(30);
 
-    /** What is measured at a time. */
-    private record Case(String store, String operation, int clients) {}
-
-    private record Measured(Load load, ProcessCost cost) {}
-
-    /** Starts a store with its data in a directory. */
-    private interface Starter {
-        BenchedStore start(Path directory) throws IOException;
+    /** A store that is warm, and what it is asked, by the name of the operation. */
+    private record Running(BenchedStore store, Map<String, List<byte[]>> requests) {
+        LoadGenerator clients(int count, List<byte[]> asked) throws IOException, InterruptedException {
+            return new LoadGenerator(store.awaitLeader(START_MAX), count, asked, store.dialect());
+        }
     }
 
     private final Options options;
     private final String nodeMain;
     private final PrintWriter out;
-    private final Map<Case, List<Measured>> results = new LinkedHashMap<>();
+    private final StoreFigures figures = new StoreFigures();
 
     /** @param nodeMain takes the flags of {@code ./ariadne node} */
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
@@ -85,14 +82,13 @@ public final class StoreBench {
                 .orElse("no etcd on the path"));
         out.flush();
         for (int round = 1; round <= options.rounds; round++) {
-            disk(round);
-            measure(round, directory -> BenchedStore.ariadne(directory, nodeMain));
-            if (etcd.isPresent()) {
-                measure(round, BenchedStore::etcdOverGrpc);
-                measure(round, BenchedStore::etcd);
-            }
+            round(round, etcd.isPresent());
         }
-        print();
+        figures.printMedians(out);
+        if (etcd.isPresent()) {
+            figures.printRatios(BenchedStore.OURS, BenchedStore.ETCD_GRPC, out);
+        }
+        out.flush();
     }
 
     /** Those of virtual machines are now faster, now slower. */
@@ -129,23 +125,22 @@ public final class StoreBench {
                 nanos.getValueAtPercentile(99) / 1e6);
     }
 
-    private void measure(int round, Starter starter) throws IOException, InterruptedException {
+    /** New stores take turns at each case, so that what is compared is seconds apart: a machine's speed may change within minutes. */
+    private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
-        try (BenchedStore store = starter.start(directory)) {
-            Address leader = store.awaitLeader(START_MAX);
-            Map<String, List<byte[]>> requests = store.requests(KEYS);
-            long nanos = WARM_UP_NANOS;
-            for (int clients : new int[] {WARM_UP_CLIENTS, 1}) {
-                for (List<byte[]> each : requests.values()) {
-                    warmUp(store, leader, clients, each, nanos);
-                    nanos = MORE_WARM_UP_NANOS;
-                }
+        try (Closer open = Closer.create()) {
+            Running ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
+            List<Running> all = new ArrayList<>(List.of(ours));
+            if (withEtcd) {
+                all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
+                all.add(warmUp(open.register(BenchedStore.etcd(directory))));
             }
-            for (Map.Entry<String, List<byte[]>> each : requests.entrySet()) {
+            disk(round);
+            for (String operation : ours.requests.keySet()) {
                 for (int clients : options.clients) {
-                    Measured measured = measure(store, leader, clients, each.getValue());
-                    results.computeIfAbsent(new Case(store.name(), each.getKey(), clients), key -> new ArrayList<>())
-                            .add(measured);
+                    for (Running each : all) {
+                        measure(each, operation, clients);
+                    }
                 }
             }
         } finally {
@@ -153,45 +148,34 @@ public final class StoreBench {
         }
     }
 
-    private static void warmUp(BenchedStore store, Address leader, int clients, List<byte[]> requests, long nanos)
-            throws IOException {
-        try (LoadGenerator load = new LoadGenerator(leader, clients, requests, store.dialect())) {
-            load.run(nanos, Long.MAX_VALUE);
+    private static Running warmUp(BenchedStore store) throws IOException, InterruptedException {
+        store.awaitLeader(START_MAX);
+        Running running = new Running(store, store.requests(KEYS));
+        long nanos = WARM_UP_NANOS;
+        for (int clients : new int[] {WARM_UP_CLIENTS, 1}) {
+            for (List<byte[]> each : running.requests.values()) {
+                try (LoadGenerator load = running.clients(clients, each)) {
+                    load.run(nanos, Long.MAX_VALUE);
+                }
+                nanos = MORE_WARM_UP_NANOS;
+            }
         }
+        return running;
     }
 
-    private Measured measure(BenchedStore store, Address leader, int clients, List<byte[]> requests)
-            throws IOException {
-        try (LoadGenerator generator = new LoadGenerator(leader, clients, requests, store.dialect())) {
+    private void measure(Running running, String operation, int clients) throws IOException, InterruptedException {
+        List<byte[]> requests = running.requests.get(operation);
+        if (requests == null) {
+            return;
+        }
+        BenchedStore store = running.store;
+        try (LoadGenerator generator = running.clients(clients, requests)) {
             generator.run(options.nanos() / 4, Long.MAX_VALUE);
             ProcessCost before = ProcessCost.of(store.pids());
             Load load = generator.run(options.nanos(), Long.MAX_VALUE);
-            return new Measured(load, ProcessCost.of(store.pids()).since(before));
+            figures.add(
+                    new Case(store.name(), operation, clients),
+                    new Measured(load, ProcessCost.of(store.pids()).since(before)));
         }
-    }
-
-    private void print() {
-        out.printf(
-                "%n%-9s %-10s %7s %10s %8s %8s %8s %14s %12s%n",
-                "", "", "clients", "per s", "p50 ms", "p99 ms", "p99.9 ms", "CPU s/1,000", "KiB written");
-        results.forEach((what, all) -> {
-            all.sort(Comparator.comparingDouble(measured -> measured.load.perSecond()));
-            Measured median = all.get(all.size() / 2);
-            Load load = median.load;
-            out.printf(
-                    Locale.ROOT,
-                    "%-9s %-10s %7d %,10.0f %8.2f %8.2f %8.2f %14.3f %12.2f%s%n",
-                    what.store,
-                    what.operation,
-                    what.clients,
-                    load.perSecond(),
-                    load.millis(50),
-                    load.millis(99),
-                    load.millis(99.9),
-                    1_000 * median.cost.cpuSeconds() / load.operations(),
-                    median.cost.writtenBytes() / 1024.0 / load.operations(),
-                    load.failures() == 0 ? "" : "  " + load.failures() + " failed");
-        });
-        out.flush();
     }
 }
