@@ -55,6 +55,7 @@ import dev.ariadne.raft.storage.Recovered;
 import dev.ariadne.raft.storage.SnapshotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,9 @@ public final class RaftNode {
     private final PendingReads reads;
 
     private final Buggify buggify;
+
+    /** Of writes that are durable, in order. Empty between inputs, unless a test holds them back, as other owners of a core may. */
+    private final List<Ready.Ticket> tickets = new ArrayList<>();
 
     /** As of the last applied entry. */
     private AddressBook addresses;
@@ -402,6 +406,7 @@ public final class RaftNode {
     }
 
     private void tick() {
+        returnTickets();
         raw.tick();
         snapshotPause = Math.max(0, snapshotPause - 1);
         if (diskFull && ++fullTicks >= config.electionTicks()) {
@@ -609,7 +614,10 @@ public final class RaftNode {
             bytesSinceSnapshot = 0;
         }
         log.append(write.entries());
-        raw.persisted(write.ticket());
+        tickets.add(write.ticket());
+        if (write.install() != null || !buggify.at("raft.hold-ticket")) {
+            returnTickets();
+        }
         for (Message promise : write.promises()) {
             if (promise.to().equals(id)) {
                 raw.step(promise);
@@ -617,6 +625,11 @@ public final class RaftNode {
                 outbox.send(promise);
             }
         }
+    }
+
+    private void returnTickets() {
+        tickets.forEach(raw::persisted);
+        tickets.clear();
     }
 
     private void onSnapshotSaved(Snapshot snapshot) {

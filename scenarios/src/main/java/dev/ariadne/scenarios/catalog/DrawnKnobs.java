@@ -97,6 +97,18 @@ final class DrawnKnobs {
                 .with(Knob.CHECK_QUORUM, draws.nextInt(2));
     }
 
+    /** Five nodes that campaign without asking first, and messages with room for one entry or a few. */
+    static Knobs ofRewrites(long seed) {
+        Draws draws = Draws.of(seed, "knobs.rewrites");
+        return Knobs.USUAL
+                .with(Knob.NODES, 5)
+                .with(Knob.TICK_MILLIS, 10)
+                .with(Knob.PRE_VOTE, 0)
+                .with(Knob.CHECK_QUORUM, 0)
+                .with(Knob.MESSAGE_BYTES, 64L << draws.nextInt(4))
+                .with(Knob.LATE_TICKETS, draws.nextInt(2));
+    }
+
     /** More clients than the cluster has room for. */
     static Knobs overloaded(long seed) {
         Draws draws = Draws.of(seed, "knobs.overload");

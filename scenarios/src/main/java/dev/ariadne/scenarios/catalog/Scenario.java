@@ -102,7 +102,11 @@ public enum Scenario implements PlanSource {
             FaultKind.BAD_LINK,
             FaultKind.CLOG,
             FaultKind.PAUSE),
-    UNRESTRICTED("damage to any disk, a majority included: nothing wrong may be said, but nothing need be", all());
+    UNRESTRICTED("damage to any disk, a majority included: nothing wrong may be said, but nothing need be", all()),
+    REWRITES(
+            "leaders repeat and overwrite the end of a follower's log while its disk lags",
+            FaultKind.RESET,
+            FaultKind.CRASH);
 
     /** What a disk does not get over by itself: who has met it may be out of the game for the rest of a run. */
     private static final List<FaultKind> DAMAGE = List.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTION, FaultKind.WIPE);
@@ -181,6 +185,12 @@ public enum Scenario implements PlanSource {
             operations.removeIf(operation -> rounds.isQuiet(operation.at()) && !OperationMix.isRead(operation));
             operations.addAll(rounds.transfers());
         }
+        if (this == REWRITES) {
+            long election = knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS);
+            RewriteRounds rounds = RewriteRounds.draw(seed, nodes, election, duration);
+            faults.addAll(rounds.faults());
+            operations.addAll(rounds.transfers());
+        }
         if (knobs.get(Knob.SPARES) > 0) {
             operations.addAll(changes(seed, knobs, duration));
         }
@@ -202,8 +212,8 @@ public enum Scenario implements PlanSource {
         return switch (this) {
             case CALM, LOSSY, PARTITIONS, CRASHES -> Knobs.USUAL;
             case MEMBERS -> Knobs.USUAL.with(Knob.SPARES, 3).with(Knob.READ_ANYWHERE, 1);
-            // two clocks, one a fifth too fast and one a fifth too slow: (19 - 7) / 0.8 ticks are at most 19 / 1.2
             case OPERATORS -> DrawnKnobs.ofOperators(seed);
+            // two clocks, one a fifth too fast and one a fifth too slow: (19 - 7) / 0.8 ticks are at most 19 / 1.2
             case LEASES ->
                 Knobs.USUAL
                         .with(Knob.LEASE, 1)
@@ -214,6 +224,7 @@ public enum Scenario implements PlanSource {
             case SWARM, CATASTROPHE, DISK_AND_CRASH, LONG_PARTITION -> DrawnKnobs.draw(seed);
             case RECONFIGURATION -> DrawnKnobs.withSpares(seed);
             case SHORT_REIGNS -> DrawnKnobs.ofShortReigns(seed);
+            case REWRITES -> DrawnKnobs.ofRewrites(seed);
             case OVERLOAD -> DrawnKnobs.overloaded(seed);
             case UNRESTRICTED -> DrawnKnobs.draw(seed).with(Knob.SAFETY_ONLY, 1);
         };

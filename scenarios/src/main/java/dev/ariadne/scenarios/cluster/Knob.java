@@ -50,7 +50,9 @@ public enum Knob {
     /** Whether code under test does rare things on purpose, where it asks whether to. */
     BUGGIFY(0, 0, 1),
     /** Whether disks may be damaged without bound, and so nothing is demanded at the end. */
-    SAFETY_ONLY(0, 0, 1);
+    SAFETY_ONLY(0, 0, 1),
+    /** Whether the core hears at its next tick that entries are durable, and not at once. */
+    LATE_TICKETS(0, 0, 1);
 
     final long usual;
     final long min;

@@ -386,8 +386,13 @@ public final class KvCluster {
                             machine,
                             host.draws("raft"),
                             event -> listener.event(host.id(), event),
-                            host::buggify),
+                            this::buggify),
                     host::buggify);
+        }
+
+        /** Tickets are late all the time or never: the first that is not would take the others along. */
+        private boolean buggify(String point) {
+            return point.equals("raft.hold-ticket") ? knobs.get(Knob.LATE_TICKETS) == 1 : host.buggify(point);
         }
 
         @Override

@@ -80,7 +80,7 @@ class PlantedBugTest {
                 "scenario: lease\n" + HEAD + CHANGE,
                 "there is no scenario 'lease', only "
                         + "calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe, disk-and-crash, "
-                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted");
+                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites");
     }
 
     @Test

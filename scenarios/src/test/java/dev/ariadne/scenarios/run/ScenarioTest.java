@@ -118,6 +118,11 @@ class ScenarioTest {
         play(Scenario.UNRESTRICTED, sim);
     }
 
+    @SimTest(seeds = 10)
+    void rewrites(Sim sim) {
+        play(Scenario.REWRITES, sim);
+    }
+
     @Test
     void every_scenario_is_played() {
         assertThat(Arrays.stream(ScenarioTest.class.getDeclaredMethods())
