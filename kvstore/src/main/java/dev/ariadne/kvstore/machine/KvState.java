@@ -40,8 +40,4 @@ public record KvState(long applied, long digest, TreePMap<Bytes, Stored> map, Se
         checkArgument(index >= applied, "index %s is before %s", index, applied);
         return new KvState(index, digest, map, sessions);
     }
-
-    KvState withMap(TreePMap<Bytes, Stored> changed) {
-        return new KvState(applied, digest, changed, sessions);
-    }
 }

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Who waits for which entry. A waiter gets its reply if exactly its entry is applied; where another takes the place of its
@@ -31,8 +32,10 @@ final class WaitingReplies {
 
     /** Waits for an entry that the leader, which this is, just created: whatever had that place or a later one is gone. */
     void add(EntryId entry, RequestId id, Consumer<KvReply> reply) {
-        while (!queue.isEmpty() && queue.getLast().index() >= entry.index()) {
-            giveUp(queue.removeLast());
+        if (!queue.isEmpty() && queue.getLast().index() >= entry.index()) {
+            Predicate<Waiting> displaced = waiting -> waiting.index() >= entry.index();
+            queue.stream().filter(displaced).forEach(this::giveUp);
+            queue.removeIf(displaced);
         }
         queue.add(new Waiting(entry.term(), entry.index(), id, reply));
     }

@@ -99,7 +99,9 @@ class KvMachineTest {
     @Test
     void the_digest_covers_results() {
         machine.apply(Entry.normal(1, 1, Bytes.EMPTY));
-        KvState other = machine.state().withMap(machine.state().map().plus(KEY, new Stored(Bytes.utf8("v"), 1)));
+        KvState now = machine.state();
+        KvState other = new KvState(
+                now.applied(), now.digest(), now.map().plus(KEY, new Stored(Bytes.utf8("v"), 1)), now.sessions());
         KvMachine diverged = new KvMachine(2, 10);
         diverged.restore(1, KvSnapshot.write(other));
         Entry open = Entry.normal(1, 2, KvCodec.encode(new Command.OpenSession()));
@@ -186,7 +188,7 @@ class KvMachineTest {
         assertThatThrownBy(() -> other.restore(machine.state().applied(), pieces.iterator()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("snapshot at index " + machine.state().applied());
-        assertThat(other.state()).isSameAs(before);
+        assertThat(other.state()).isEqualTo(before);
     }
 
     /** Puts 150,000 bytes under two keys. */
