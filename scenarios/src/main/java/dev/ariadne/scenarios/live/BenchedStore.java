@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.live;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.scenarios.live.BenchClients.Operation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -18,9 +20,11 @@ import java.util.concurrent.TimeUnit;
 /** A store of three processes that runs and can be measured. */
 interface BenchedStore extends Closeable {
     int NODES = 3;
+    int KEYS = 1_000;
 
     String OURS = "ariadne";
     String ETCD_GRPC = "etcd gRPC";
+    String JETCD = "jetcd";
 
     String name();
 
@@ -30,12 +34,7 @@ interface BenchedStore extends Closeable {
     List<Long> pids();
 
     /** What can be asked of it, by name, in the order in which it is measured: puts come first. */
-    Map<String, List<byte[]>> requests(int keys) throws IOException, InterruptedException;
-
-    /** What the requests are written in. */
-    default Dialect.Opening dialect() {
-        return out -> new Http1Dialect();
-    }
+    Map<String, Operation> operations() throws IOException, InterruptedException;
 
     /** Waits for a leader. */
     default Address awaitLeader(Duration max) throws IOException, InterruptedException {
@@ -72,14 +71,14 @@ interface BenchedStore extends Closeable {
             }
 
             @Override
-            public Map<String, List<byte[]>> requests(int keys) throws IOException, InterruptedException {
-                Map<String, List<byte[]>> all = new LinkedHashMap<>();
-                all.put("put", StoreRequests.puts(keys));
-                all.put("get", StoreRequests.gets(keys, ""));
+            public Map<String, Operation> operations() throws IOException, InterruptedException {
+                Map<String, Operation> all = new LinkedHashMap<>();
+                all.put("put", http(StoreRequests.puts(KEYS)));
+                all.put("get", http(StoreRequests.gets(KEYS, "")));
                 String lease = "?consistency=lease";
                 Address leader = awaitLeader(Duration.ofSeconds(1));
                 if (status("http://" + leader + "/v1/kv/some" + lease) != 400) {
-                    all.put("lease get", StoreRequests.gets(keys, lease));
+                    all.put("lease get", http(StoreRequests.gets(KEYS, lease)));
                 }
                 return all;
             }
@@ -100,20 +99,40 @@ interface BenchedStore extends Closeable {
 
     /** The one on the path, with its defaults, through its gateway of JSON. */
     static BenchedStore etcd(Path directory) throws IOException {
-        return etcd(directory, false);
+        return etcdAskedBy(
+                directory, "etcd JSON", http(StoreRequests.etcdPuts(KEYS)), http(StoreRequests.etcdGets(KEYS)));
     }
 
-    /** The same as its own clients speak to it. */
+    /** The same over gRPC, with clients that cost as little as those of our own store. */
     static BenchedStore etcdOverGrpc(Path directory) throws IOException {
-        return etcd(directory, true);
+        return etcdAskedBy(
+                directory, ETCD_GRPC, grpc(StoreRequests.grpcPuts(KEYS)), grpc(StoreRequests.grpcGets(KEYS)));
     }
 
-    private static BenchedStore etcd(Path directory, boolean grpc) throws IOException {
-        EtcdCluster cluster = new EtcdCluster(directory.resolve(grpc ? "etcd-grpc" : "etcd-json"));
+    /** The same over gRPC, with its own client for Java. */
+    static BenchedStore etcdThrough(Jetcd jetcd, Path directory) throws IOException {
+        return etcdAskedBy(
+                directory,
+                JETCD,
+                jetcd.calls("put", StoreRequests.libraryPuts(KEYS)),
+                jetcd.calls("get", StoreRequests.libraryGets(KEYS)));
+    }
+
+    private static Operation http(List<byte[]> requests) {
+        return (leader, clients) -> new LoadGenerator(leader, clients, requests);
+    }
+
+    private static Operation grpc(List<byte[]> requests) {
+        return (leader, clients) -> new LoadGenerator(leader, clients, requests, GrpcDialect::new);
+    }
+
+    private static BenchedStore etcdAskedBy(Path directory, String name, Operation put, Operation get)
+            throws IOException {
+        EtcdCluster cluster = new EtcdCluster(directory.resolve(name));
         return new BenchedStore() {
             @Override
             public String name() {
-                return grpc ? ETCD_GRPC : "etcd JSON";
+                return name;
             }
 
             @Override
@@ -127,16 +146,8 @@ interface BenchedStore extends Closeable {
             }
 
             @Override
-            public Map<String, List<byte[]>> requests(int keys) {
-                Map<String, List<byte[]>> all = new LinkedHashMap<>();
-                all.put("put", grpc ? StoreRequests.grpcPuts(keys) : StoreRequests.etcdPuts(keys));
-                all.put("get", grpc ? StoreRequests.grpcGets(keys) : StoreRequests.etcdGets(keys));
-                return all;
-            }
-
-            @Override
-            public Dialect.Opening dialect() {
-                return grpc ? GrpcDialect::new : BenchedStore.super.dialect();
+            public Map<String, Operation> operations() {
+                return ImmutableMap.of("put", put, "get", get);
             }
 
             @Override

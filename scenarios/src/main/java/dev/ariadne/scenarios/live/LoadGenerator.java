@@ -19,7 +19,6 @@ import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutHandler;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p>Not thread-safe.
  */
-final class LoadGenerator implements Closeable {
+final class LoadGenerator implements BenchClients {
     /**
      * What some clients saw.
      *
@@ -57,8 +56,6 @@ final class LoadGenerator implements Closeable {
     interface Listener {
         void answered(long nanoTime, long latencyNanos);
     }
-
-    private static final int SILENCE_SECONDS_MAX = 20;
 
     private final EventLoopGroup loop;
     private final List<Client> clients = new ArrayList<>();
@@ -103,6 +100,11 @@ final class LoadGenerator implements Closeable {
 
     void setListener(Listener heard) {
         listener = heard;
+    }
+
+    @Override
+    public Load run(long nanos) throws IOException {
+        return run(nanos, Long.MAX_VALUE);
     }
 
     /**

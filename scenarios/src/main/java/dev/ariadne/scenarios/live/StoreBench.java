@@ -1,8 +1,10 @@
 package dev.ariadne.scenarios.live;
 
+import com.google.common.collect.Lists;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.scenarios.live.BenchClients.Operation;
 import dev.ariadne.scenarios.live.LoadGenerator.Load;
 import dev.ariadne.scenarios.live.StoreFigures.Case;
 import dev.ariadne.scenarios.live.StoreFigures.Measured;
@@ -12,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the store as three processes on loopback, and etcd in the same way, on the same disk and in turn with it: closed-loop
@@ -41,8 +45,7 @@ public final class StoreBench {
         }
     }
 
-    private static final int KEYS = 1_000;
-    private static final int WARM_UP_CLIENTS = 64;
+    private static final int RAW_CLIENTS = 64;
 
     /**
      * Of puts, before anything is measured: that long three new JVMs on two processors compile, and what is measured meanwhile waits for
@@ -50,15 +53,15 @@ public final class StoreBench {
      */
     private static final long WARM_UP_NANOS = 40_000_000_000L;
 
-    /** Of each other operation, most of which is compiled by then, and of each with a single client, whose ways are others in part. */
-    private static final long MORE_WARM_UP_NANOS = 5_000_000_000L;
+    /** Of each case after that: another operation or number of clients takes other ways through the code, which is then compiled anew. */
+    private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
 
     private static final Duration START_MAX = Duration.ofSeconds(30);
 
     /** A store that is warm, and what it is asked, by the name of the operation. */
-    private record Running(BenchedStore store, Map<String, List<byte[]>> requests) {
-        LoadGenerator clients(int count, List<byte[]> asked) throws IOException, InterruptedException {
-            return new LoadGenerator(store.awaitLeader(START_MAX), count, asked, store.dialect());
+    private record Running(BenchedStore store, Map<String, Operation> operations) {
+        BenchClients clients(int count, Operation asked) throws IOException, InterruptedException {
+            return asked.connect(store.awaitLeader(START_MAX), count);
         }
     }
 
@@ -66,12 +69,21 @@ public final class StoreBench {
     private final String nodeMain;
     private final PrintWriter out;
     private final StoreFigures figures = new StoreFigures();
+    private @Nullable Jetcd jetcd;
 
     /** @param nodeMain takes the flags of {@code ./ariadne node} */
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
         this.options = options;
         this.nodeMain = nodeMain;
         this.out = out;
+    }
+
+    /** Measures etcd through jetcd as well, whose jars are in this directory. */
+    public void addJetcd(Path jars) throws IOException {
+        jetcd = new Jetcd(jars);
+        if (EtcdCluster.version().isEmpty()) {
+            throw new IOException("jetcd has no etcd to ask; put one on the path");
+        }
     }
 
     /** Measures, and prints a table. */
@@ -87,6 +99,9 @@ public final class StoreBench {
         figures.printMedians(out);
         if (etcd.isPresent()) {
             figures.printRatios(BenchedStore.OURS, BenchedStore.ETCD_GRPC, out);
+        }
+        if (jetcd != null) {
+            figures.printRatios(BenchedStore.OURS, BenchedStore.JETCD, out);
         }
         out.flush();
     }
@@ -107,13 +122,14 @@ public final class StoreBench {
     private void raw() throws IOException {
         out.printf("round trip over loopback: %s%n", times(RawBench.loopback(options.nanos())));
         try (SilentServer server = new SilentServer();
-                LoadGenerator load = new LoadGenerator(server.address(), WARM_UP_CLIENTS, StoreRequests.puts(KEYS))) {
-            load.run(options.nanos(), Long.MAX_VALUE);
+                LoadGenerator load =
+                        new LoadGenerator(server.address(), RAW_CLIENTS, StoreRequests.puts(BenchedStore.KEYS))) {
+            load.run(options.nanos());
             out.printf(
                     Locale.ROOT,
                     "the load generator, %d clients of a server that does nothing: %,.0f/s%n",
-                    WARM_UP_CLIENTS,
-                    load.run(options.nanos(), Long.MAX_VALUE).perSecond());
+                    RAW_CLIENTS,
+                    load.run(options.nanos()).perSecond());
         }
     }
 
@@ -135,8 +151,11 @@ public final class StoreBench {
                 all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
                 all.add(warmUp(open.register(BenchedStore.etcd(directory))));
             }
+            if (jetcd != null) {
+                all.add(warmUp(open.register(BenchedStore.etcdThrough(jetcd, directory))));
+            }
             disk(round);
-            for (String operation : ours.requests.keySet()) {
+            for (String operation : ours.operations.keySet()) {
                 for (int clients : options.clients) {
                     for (Running each : all) {
                         measure(each, operation, clients);
@@ -148,31 +167,34 @@ public final class StoreBench {
         }
     }
 
-    private static Running warmUp(BenchedStore store) throws IOException, InterruptedException {
+    /** Goes through the cases backwards, so that it ends where the measurement begins. */
+    private Running warmUp(BenchedStore store) throws IOException, InterruptedException {
         store.awaitLeader(START_MAX);
-        Running running = new Running(store, store.requests(KEYS));
-        long nanos = WARM_UP_NANOS;
-        for (int clients : new int[] {WARM_UP_CLIENTS, 1}) {
-            for (List<byte[]> each : running.requests.values()) {
-                try (LoadGenerator load = running.clients(clients, each)) {
-                    load.run(nanos, Long.MAX_VALUE);
+        Running running = new Running(store, store.operations());
+        List<Operation> operations = List.copyOf(running.operations.values());
+        try (BenchClients most = running.clients(Collections.max(options.clients), operations.get(0))) {
+            most.run(WARM_UP_NANOS);
+        }
+        for (Operation each : Lists.reverse(operations)) {
+            for (int count : Lists.reverse(options.clients)) {
+                try (BenchClients clients = running.clients(count, each)) {
+                    clients.run(MORE_WARM_UP_NANOS);
                 }
-                nanos = MORE_WARM_UP_NANOS;
             }
         }
         return running;
     }
 
     private void measure(Running running, String operation, int clients) throws IOException, InterruptedException {
-        List<byte[]> requests = running.requests.get(operation);
-        if (requests == null) {
+        Operation asked = running.operations.get(operation);
+        if (asked == null) {
             return;
         }
         BenchedStore store = running.store;
-        try (LoadGenerator generator = running.clients(clients, requests)) {
-            generator.run(options.nanos() / 4, Long.MAX_VALUE);
+        try (BenchClients generator = running.clients(clients, asked)) {
+            generator.run(options.nanos() / 4);
             ProcessCost before = ProcessCost.of(store.pids());
-            Load load = generator.run(options.nanos(), Long.MAX_VALUE);
+            Load load = generator.run(options.nanos());
             figures.add(
                     new Case(store.name(), operation, clients),
                     new Measured(load, ProcessCost.of(store.pids()).since(before)));

@@ -47,6 +47,15 @@ final class StoreRequests {
         return each(keys, key -> GrpcDialect.call("/etcdserverpb.KV/Range", fields(key.getBytes(ISO_8859_1))));
     }
 
+    /** As the arguments of a library's method. */
+    static List<List<byte[]>> libraryPuts(int keys) {
+        return each(keys, key -> List.of(key.getBytes(ISO_8859_1), VALUE));
+    }
+
+    static List<List<byte[]>> libraryGets(int keys) {
+        return each(keys, key -> List.of(key.getBytes(ISO_8859_1)));
+    }
+
     /** A message of Protocol Buffers whose first fields are these, none longer than 127 bytes. */
     private static byte[] fields(byte[]... values) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
@@ -58,8 +67,8 @@ final class StoreRequests {
         return message.toByteArray();
     }
 
-    private static List<byte[]> each(int keys, Function<String, byte[]> request) {
-        List<byte[]> all = new ArrayList<>();
+    private static <T> List<T> each(int keys, Function<String, T> request) {
+        List<T> all = new ArrayList<>();
         for (int i = 0; i < keys; i++) {
             all.add(request.apply(String.format(Locale.ROOT, "key-%012d", i)));
         }

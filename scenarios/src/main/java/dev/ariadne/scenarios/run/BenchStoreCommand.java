@@ -43,6 +43,12 @@ final class BenchStoreCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Once, for two seconds each, instead of three times for five.")
     private boolean quick;
 
+    @Option(
+            names = "--jetcd",
+            paramLabel = "DIR",
+            description = "Also ask etcd through its Java client, whose jars are there.")
+    private @Nullable Path jetcd;
+
     @Option(names = "--puts", paramLabel = "N", description = "Put so often, and look at what that leaves.")
     private long puts;
 
@@ -71,6 +77,7 @@ final class BenchStoreCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         FuzzCommand.require(puts >= 0, "--puts is a number of puts, not " + puts);
         FuzzCommand.require(puts > 0 || !oneDown, "--one-down is of use with --puts only");
+        FuzzCommand.require(puts == 0 || jetcd == null, "--jetcd is of no use with --puts");
         try {
             Path directory = data == null
                     ? Files.createTempDirectory("ariadne-bench-")
@@ -97,7 +104,12 @@ final class BenchStoreCommand implements Callable<Integer> {
         } else {
             int seconds = quick ? 2 : 5;
             int rounds = quick ? 1 : 3;
-            new StoreBench(new StoreBench.Options(directory, CLIENTS, seconds, rounds), nodeMain, out).run();
+            StoreBench bench =
+                    new StoreBench(new StoreBench.Options(directory, CLIENTS, seconds, rounds), nodeMain, out);
+            if (jetcd != null) {
+                bench.addJetcd(jetcd);
+            }
+            bench.run();
         }
     }
 
