@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
             "events are listed that led to it.",
             "",
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe,",
-            "disk-and-crash, reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites; and zookeeper,",
-            "which runs unmodified servers of Apache ZooKeeper. Maven fetches them when they are first asked for.",
+            "disk-and-crash, reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites; and",
+            "zookeeper, which runs unmodified servers of Apache ZooKeeper. Maven fetches them on first use.",
             ""
         })
 final class FuzzCommand implements Callable<Integer> {
