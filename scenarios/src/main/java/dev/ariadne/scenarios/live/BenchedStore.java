@@ -114,8 +114,8 @@ interface BenchedStore extends Closeable {
         return etcdAskedBy(
                 directory,
                 JETCD,
-                jetcd.calls("put", StoreRequests.libraryPuts(KEYS)),
-                jetcd.calls("get", StoreRequests.libraryGets(KEYS)));
+                jetcd.calls("put", StoreRequests.jetcdPuts(KEYS)),
+                jetcd.calls("get", StoreRequests.jetcdGets(KEYS)));
     }
 
     private static Operation http(List<byte[]> requests) {

@@ -47,12 +47,12 @@ final class StoreRequests {
         return each(keys, key -> GrpcDialect.call("/etcdserverpb.KV/Range", fields(key.getBytes(ISO_8859_1))));
     }
 
-    /** As the arguments of a library's method. */
-    static List<List<byte[]>> libraryPuts(int keys) {
+    /** As the arguments of its method. */
+    static List<List<byte[]>> jetcdPuts(int keys) {
         return each(keys, key -> List.of(key.getBytes(ISO_8859_1), VALUE));
     }
 
-    static List<List<byte[]>> libraryGets(int keys) {
+    static List<List<byte[]>> jetcdGets(int keys) {
         return each(keys, key -> List.of(key.getBytes(ISO_8859_1)));
     }
 

@@ -36,7 +36,10 @@ class StalledFollowerTest {
             int id = 1 + turn % nodes.size();
             if (id != leader.get()) {
                 nodes.get(id - 1).pause(STALL);
-                sim.runFor(STALL.multipliedBy(2));
+                sim.runFor(STALL);
+                int before = puts.get();
+                sim.runFor(STALL);
+                assertThat(puts).as("a put that hangs has no latency").hasValueGreaterThan(before);
             }
         }
         assertThat(puts).hasValueGreaterThan(300);

@@ -91,6 +91,7 @@ class DocumentedBlocksTest {
                     raft.md | mvn -q -pl raft -Pbench | by hand
                     raft.md | mvn -P mutation | by hand
                     raft.md |  | NotesNodeTest
+                    real.md | mvn -f scenarios/jetcd.xml | by hand
                     security.md | Access access | RaftexampleTest
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
