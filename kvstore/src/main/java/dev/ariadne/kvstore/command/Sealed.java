@@ -4,7 +4,6 @@ import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** The envelope around every encoded form: kind and version in front, and a CRC-32C over everything before it at the end. */
@@ -29,7 +28,7 @@ public final class Sealed {
 
     /** Ends a form. */
     public static Bytes seal(ByteWriter out) {
-        return Bytes.wrap(out.int32(checksum(out.written())).toByteArray());
+        return Bytes.wrap(out.int32(checksum(out.array(), out.length())).toByteArray());
     }
 
     /** Opens a form of this kind and reads all of its contents. */
@@ -46,23 +45,23 @@ public final class Sealed {
 
     private static ByteReader contents(char kind, byte[] sealed) throws CodecException {
         int end = sealed.length - Integer.BYTES;
-        check(end >= HEADER_BYTES, sealed.length + " bytes are too few");
+        if (end < HEADER_BYTES) {
+            throw new CodecException(sealed.length + " bytes are too few");
+        }
         int checksum = new ByteReader(sealed, end, sealed.length).int32("checksum");
-        check(checksum == checksum(ByteBuffer.wrap(sealed, 0, end)), "its checksum does not match");
-        check(sealed[0] == kind, "its kind is " + sealed[0] + ", not " + (int) kind);
-        check(sealed[1] == VERSION, "its version is " + sealed[1] + ", not " + VERSION);
+        if (checksum != checksum(sealed, end)) {
+            throw new CodecException("its checksum does not match");
+        } else if (sealed[0] != kind) {
+            throw new CodecException("its kind is " + sealed[0] + ", not " + (int) kind);
+        } else if (sealed[1] != VERSION) {
+            throw new CodecException("its version is " + sealed[1] + ", not " + VERSION);
+        }
         return new ByteReader(sealed, HEADER_BYTES, end);
     }
 
-    private static int checksum(ByteBuffer contents) {
+    private static int checksum(byte[] form, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(contents);
+        crc.update(form, 0, length);
         return (int) crc.getValue();
-    }
-
-    private static void check(boolean condition, String message) throws CodecException {
-        if (!condition) {
-            throw new CodecException(message);
-        }
     }
 }
