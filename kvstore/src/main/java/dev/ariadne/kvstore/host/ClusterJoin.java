@@ -84,7 +84,7 @@ final class ClusterJoin {
             Map<NodeId, Address> servers = welcome.discovery().servers();
             BlockingKvClient client = new BlockingKvClient(
                     BlockingKvClient.patient(List.copyOf(servers.keySet())),
-                    HttpCalls.to(servers, config.security().access()));
+                    HttpCalls.to(servers, config.security().accessTo(servers::get)));
             try {
                 last = client.execute(introduction(self, welcome.contact()));
             } catch (DeniedException e) {

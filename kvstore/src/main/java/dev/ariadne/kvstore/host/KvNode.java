@@ -175,7 +175,7 @@ public final class KvNode implements Closeable {
                 new PeerCalls(
                         http.loops(),
                         transport::clientAddress,
-                        config.security().access(),
+                        config.security().accessTo(transport::clientAddress),
                         refusals));
         open.push(backend);
         open.push(loop);

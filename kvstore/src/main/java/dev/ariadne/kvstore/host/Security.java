@@ -1,13 +1,16 @@
 package dev.ariadne.kvstore.host;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.file.Files.mismatch;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Pem;
 import dev.ariadne.raft.host.Wire;
+import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -50,35 +53,43 @@ public final class Security {
             checkArgument(tlsCert != null || tlsCa == null, "--tls-ca means nothing without --tls-cert");
             checkArgument(tlsCert != null || clientCa == null, "--client-ca means nothing without --tls-cert");
         }
+
+        private @Nullable Path shownAsClient() {
+            return clientCa == null ? null : tlsCert;
+        }
+
+        private boolean haveOneAuthority() throws IOException {
+            return peerCa != null && tlsCa != null && mismatch(peerCa, tlsCa) < 0;
+        }
     }
 
-    private final boolean insecure;
+    private final Files files;
     private final @Nullable SSLContext peers;
     private final @Nullable SSLContext clients;
-    private final boolean asksForCertificates;
+
     private final Tokens users;
     private final Tokens administrators;
     private final Access access;
 
     private Security(
-            boolean insecure,
+            Files files,
             @Nullable SSLContext peers,
             @Nullable SSLContext clients,
-            boolean asksForCertificates,
             Tokens users,
             Tokens administrators,
             Access access) {
-        this.insecure = insecure;
+        this.files = files;
         this.peers = peers;
         this.clients = clients;
-        this.asksForCertificates = asksForCertificates;
+
         this.users = users;
         this.administrators = administrators;
         this.access = access;
     }
 
     private static Security of() {
-        return new Security(false, null, null, false, Tokens.NONE, Tokens.NONE, Access.OPEN);
+        Files none = new Files(null, null, null, null, null, null, null, null, null, false);
+        return new Security(none, null, null, Tokens.NONE, Tokens.NONE, Access.OPEN);
     }
 
     /**
@@ -91,14 +102,11 @@ public final class Security {
         Tokens users = files.tokens() == null ? Tokens.NONE : Tokens.read(files.tokens());
         Tokens administrators = files.adminTokens() == null ? Tokens.NONE : Tokens.read(files.adminTokens());
         Tokens own = administrators.isEmpty() ? users : administrators;
-        SSLContext asClient = isTls
-                ? Pem.context(files.clientCa() == null ? null : files.tlsCert(), files.tlsKey(), files.tlsCa())
-                : null;
+        SSLContext asClient = isTls ? Pem.context(files.shownAsClient(), files.tlsKey(), files.tlsCa()) : null;
         return new Security(
-                files.insecure(),
+                files,
                 files.peerCert() == null ? null : Pem.context(files.peerCert(), files.peerKey(), files.peerCa()),
                 isTls ? Pem.context(files.tlsCert(), files.tlsKey(), files.clientCa()) : null,
-                files.clientCa() != null,
                 users,
                 administrators,
                 new Access(asClient, own.isEmpty() ? null : own.first()));
@@ -110,11 +118,11 @@ public final class Security {
      * @throws IOException with one line that says what is missing
      */
     void requireFor(Address others, Address clientsAddress) throws IOException {
-        if (!insecure && peers == null && !isLoopback(others)) {
+        if (!files.insecure() && peers == null && !isLoopback(others)) {
             throw new IOException("at " + others + " anybody could come as a node of the cluster: give --peer-cert,"
                     + " --peer-key and --peer-ca, or say --insecure");
         }
-        if (!insecure && users.isEmpty() && !asksForCertificates && !isLoopback(clientsAddress)) {
+        if (!files.insecure() && users.isEmpty() && !asksForCertificates() && !isLoopback(clientsAddress)) {
             throw new IOException("at " + clientsAddress + " anybody could read and write: give --token-file, or"
                     + " --tls-cert, --tls-key and --client-ca, or say --insecure");
         }
@@ -138,15 +146,25 @@ public final class Security {
 
     /** Whether clients are asked for certificates. They need not have one: a token will do. */
     boolean asksForCertificates() {
-        return asksForCertificates;
+        return files.clientCa() != null;
     }
 
     AccessControl access(Address clientsAddress) {
-        return new AccessControl(users, administrators, asksForCertificates, isLoopback(clientsAddress));
+        return new AccessControl(users, administrators, asksForCertificates(), isLoopback(clientsAddress));
     }
 
     /** How to ask other nodes, which have the same protection. */
     Access access() {
         return access;
+    }
+
+    /**
+     * The same, knowing where they serve clients. A certificate that makes its holder a node among nodes needs no address then; one of
+     * another authority does, since that may sign for a {@code node-1} of any cluster.
+     */
+    Access accessTo(Function<NodeId, @Nullable Address> nodes) throws IOException {
+        return files.haveOneAuthority()
+                ? new Access(Pem.context(files.shownAsClient(), files.tlsKey(), files.tlsCa(), nodes), access.token())
+                : access;
     }
 }

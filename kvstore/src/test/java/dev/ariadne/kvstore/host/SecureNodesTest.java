@@ -65,14 +65,18 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     private Security security(Signed own) throws IOException {
+        return security(own, own, ours);
+    }
+
+    private Security security(Signed own, Signed forClients, TestAuthority ofThose) throws IOException {
         Path authority = ours.certificate();
         return Security.of(new Security.Files(
                 own.certificate(),
                 own.key(),
                 authority,
-                own.certificate(),
-                own.key(),
-                authority,
+                forClients.certificate(),
+                forClients.key(),
+                ofThose.certificate(),
                 authority,
                 temporary.resolve("tokens"),
                 temporary.resolve("admin-tokens"),
@@ -179,16 +183,20 @@ class SecureNodesTest extends KvNodeFixture {
         return new ClientConfig(nodes, 1_500_000_000L, 500_000_000L, 10_000_000L, 200_000_000L, false);
     }
 
-    @Test
-    void a_node_can_join() throws Exception {
-        startAll();
+    private void addFour() throws Exception {
         Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
-        assertThat(ask(token(USER), 1, "POST", "/4", four.toString()))
+        assertThat(ask(token(USER), 2, "POST", "/4", four.toString()))
                 .isEqualTo("403 this is for administrators: show a token or a certificate of one\n");
-        assertThat(ask(token(ADMIN), 1, "POST", "/4", four.toString())).isEqualTo("204 ");
+        assertThat(ask(token(ADMIN), 2, "POST", "/4", four.toString())).isEqualTo("204 ");
         KvNodeConfig plain = new KvNodeConfig(
                 4, four, cluster, true, new Address("127.0.0.1", 0), data(4), RAFT, KvNodeConfig.SERVER);
         start(secured(plain, security(ours.sign("node-4"))));
+    }
+
+    @Test
+    void a_node_can_join() throws Exception {
+        startAll();
+        addFour();
         everything_works();
         assertThat(ask(token(ADMIN), 4, "DELETE", "/v1/members/4", "")).isEqualTo("204 ");
         eventually("it learns of that", () -> events.get(4).removed);
@@ -261,7 +269,7 @@ class SecureNodesTest extends KvNodeFixture {
     @Test
     void who_cannot_trust_its_leader_is_not_ready_and_names_the_certificate_and_the_address_it_lacks()
             throws Exception {
-        start(secured(1, ours.signForElsewhere("node-1")));
+        start(secured(config(1, cluster), security(ours.sign("node-1"), ours.signForElsewhere("store"), ours)));
         start(secured(2, ours.sign("node-2")));
         start(secured(3, ours.sign("node-3")));
         eventually("node 1 leads", () -> {
@@ -272,7 +280,7 @@ class SecureNodesTest extends KvNodeFixture {
             return ready.contains("certificate");
         });
         String line = "requests cannot be passed on to " + nodes.get(1).clients()
-                + ", since there is no secure connection: the certificate of CN=node-1 for 127.0.0.2, elsewhere is refused:"
+                + ", since there is no secure connection: the certificate of CN=store for 127.0.0.2, elsewhere is refused:"
                 + " No subject alternative names matching IP address 127.0.0.1 found.";
         assertThat(ask(token(null), 2, "GET", "/ready", "")).startsWith("503 " + line);
         assertThat(events.get(2).refusals)
@@ -282,6 +290,44 @@ class SecureNodesTest extends KvNodeFixture {
         eventually(
                 "it trusts the next",
                 () -> ask(token(null), 2, "GET", "/ready", "").equals("200 ready\n"));
+    }
+
+    @Test
+    void a_leader_whose_certificate_has_its_name_needs_no_address_for_requests_and_newcomers() throws Exception {
+        start(secured(1, ours.signForElsewhere("node-1")));
+        start(secured(2, ours.sign("node-2")));
+        start(secured(3, ours.sign("node-3")));
+        eventually(
+                "node 1 leads",
+                () -> ask(token(ADMIN), 2, "POST", "/v1/members/1/lead", "").equals("204 "));
+        assertThat(ask(token(USER), 2, "PUT", "/key", "v")).isEqualTo("204 ");
+        assertThat(ask(token(null), 2, "GET", "/ready", "")).isEqualTo("200 ready\n");
+        addFour();
+        assertThat(ask(token(USER), 4, "GET", "/key", "")).isEqualTo("200 v");
+    }
+
+    @Test
+    void the_name_counts_only_for_the_node_that_is_asked_and_from_the_authority_of_the_cluster() throws Exception {
+        assertThat(askNodeOne(ours.signForElsewhere("node-1"), ours)).isEqualTo("200 ok\n");
+        assertThatThrownBy(() -> askNodeOne(ours.signForElsewhere("node-2"), ours))
+                .hasMessageContaining("No subject alternative names matching");
+        assertThatThrownBy(() -> askNodeOne(theirs.signForElsewhere("node-1"), theirs))
+                .hasMessageContaining("No subject alternative names matching");
+        assertThatThrownBy(() -> askNodeOne(theirs.signForElsewhere("node-1"), ours))
+                .hasMessageContaining("is refused: PKIX");
+        assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours)).hasMessageContaining("is refused: PKIX");
+    }
+
+    /** Asks as node 3 does, which takes an authority's word for what nodes show to clients. */
+    private String askNodeOne(Signed shown, TestAuthority believed) throws Exception {
+        Signed three = ours.sign("node-3");
+        start(secured(1, shown));
+        try {
+            Map<NodeId, Address> servers = Map.of(NodeId.of(1), nodes.get(1).clients(), NodeId.of(2), cluster.get(1));
+            return ask(security(three, three, believed).accessTo(servers::get), 1, "GET", "/health", "");
+        } finally {
+            nodes.remove(1).close();
+        }
     }
 
     private void wipe(int id) throws IOException {

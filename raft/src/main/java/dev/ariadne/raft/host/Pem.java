@@ -1,6 +1,7 @@
 package dev.ariadne.raft.host;
 
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -58,12 +60,27 @@ public final class Pem {
      */
     public static SSLContext context(@Nullable Path certificate, @Nullable Path key, @Nullable Path authority)
             throws IOException {
+        return context(certificate, key, authority, id -> null);
+    }
+
+    /**
+     * As the other, for asking nodes over HTTPS: a certificate may name {@code node-ID} in place of the address of that node.
+     *
+     * @param authority signs for this cluster alone
+     * @param nodes where each serves clients; null for one that is not known
+     */
+    public static SSLContext context(
+            @Nullable Path certificate,
+            @Nullable Path key,
+            @Nullable Path authority,
+            Function<NodeId, @Nullable Address> nodes)
+            throws IOException {
         try {
             KeyManager[] own = certificate == null || key == null ? null : own(certificate, key);
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(authority == null ? null : believed(authority));
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own, NamingTrust.all(trust.getTrustManagers()), null);
+            context.init(own, NamingTrust.all(trust.getTrustManagers(), nodes), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot prepare TLS: " + e.getMessage(), e);

@@ -99,8 +99,15 @@ public final class Wire {
 
     /** What the certificate at the other end names: its common name, and the alternative ones. */
     public static Collection<String> names(SSLSession session) throws SSLPeerUnverifiedException {
+        try {
+            return names((X509Certificate) session.getPeerCertificates()[0]);
+        } catch (CertificateParsingException e) {
+            throw new SSLPeerUnverifiedException("its certificate has names that cannot be read: " + e.getMessage());
+        }
+    }
+
+    static Collection<String> names(X509Certificate certificate) throws CertificateParsingException {
         TreeSet<String> names = new TreeSet<>();
-        X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
         try {
             for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
                 if (part.getType().equalsIgnoreCase("CN")) {
@@ -114,8 +121,8 @@ public final class Wire {
                 }
             }
             return names;
-        } catch (InvalidNameException | CertificateParsingException e) {
-            throw new SSLPeerUnverifiedException("its certificate has names that cannot be read: " + e.getMessage());
+        } catch (InvalidNameException e) {
+            throw new CertificateParsingException(e.getMessage(), e);
         }
     }
 
