@@ -59,6 +59,32 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     }
 
     @Test
+    void a_long_round_is_handed_over_in_growing_parts_before_it_ends() throws Exception {
+        List<CompletableFuture<KvReply>> replies = new ArrayList<>();
+        for (int round = 0; round < 2; round++) {
+            List<Integer> partsEndAt = onFront(() -> askMany(100, replies));
+            assertThat(partsEndAt).containsExactly(32, 96);
+        }
+        loop.start(this);
+        for (int i = 0; i < replies.size(); i++) {
+            assertThat(replies.get(i).get()).isEqualTo(new KvReply.Unknown(new RequestId(1, i + 1)));
+        }
+    }
+
+    /** Returns after how many requests the loop got an input. */
+    private List<Integer> askMany(int count, List<CompletableFuture<KvReply>> replies) {
+        List<Integer> inputs = new ArrayList<>();
+        for (int i = 1; i <= count; i++) {
+            int before = loop.queued();
+            replies.add(ask(replies.size() + 1L));
+            if (loop.queued() > before) {
+                inputs.add(i);
+            }
+        }
+        return inputs;
+    }
+
+    @Test
     void another_round_is_another_input() throws Exception {
         onFront(() -> ask(1));
         onFront(() -> ask(2));

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 public final class FileDisk implements Disk, Closeable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_.-]*");
 
-    /** Made ahead at a time: enough for thousands of small appends, and soon written. */
-    private static final int ROOM_BYTES = 1 << 20;
+    /** Made ahead at a time: enough for hundreds of small appends. The append that makes it waits until all of it is synced. */
+    static final int ROOM_BYTES = 128 << 10;
 
     /**
      * Of room written at a time, and what a system keeps track of in memory. It does so of larger pieces where more is written at once;

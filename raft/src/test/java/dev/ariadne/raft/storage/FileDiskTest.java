@@ -118,7 +118,7 @@ class FileDiskTest extends DiskContract {
                         .isEqualTo(3);
                 log.sync();
             }
-            assertThat(Files.size(path)).isGreaterThan(1 << 20);
+            assertThat(Files.size(path)).isGreaterThan(FileDisk.ROOM_BYTES);
             assertThat(log.size()).isEqualTo(300);
             ByteBuffer into = ByteBuffer.allocate(10);
             assertThat(log.read(298, into)).isEqualTo(2);
@@ -127,7 +127,7 @@ class FileDiskTest extends DiskContract {
             disk.create("next").close();
             assertThat(Files.size(path)).as("before another file is there").isEqualTo(300);
             log.write(300, ByteBuffer.wrap(new byte[] {4}));
-            assertThat(Files.size(path)).isGreaterThan(1 << 20);
+            assertThat(Files.size(path)).isGreaterThan(FileDisk.ROOM_BYTES);
             log.truncate(200);
             assertThat(Files.size(path)).isEqualTo(200);
             assertThat(log.size()).isEqualTo(200);
@@ -223,11 +223,12 @@ class FileDiskTest extends DiskContract {
             writer.destroyForcibly().waitFor();
         }
         Path log = parent.resolve("killed").resolve(FileNames.segment(1));
-        assertThat(Files.size(log)).as("with the room").isGreaterThan(1 << 20);
+        long withRoom = Files.size(log);
+        assertThat(withRoom).isGreaterThan(FileDisk.ROOM_BYTES);
         try (FileDisk killed = FileDisk.open(parent.resolve("killed"))) {
             Recovered recovered = Recovered.recover(killed, WalOptions.DEFAULT);
             assertThat(recovered.image().last().index()).isGreaterThanOrEqualTo(acknowledged);
-            assertThat(Files.size(log)).as("without it").isLessThan(1 << 20);
+            assertThat(Files.size(log)).as("without it").isLessThan(withRoom);
             long next = recovered.wal().last().index() + 1;
             recovered.wal().append(null, entries(1, next, next, 10));
             recovered.wal().close();
