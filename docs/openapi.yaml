@@ -278,6 +278,22 @@ paths:
               schema: {type: string, format: binary}
         "400": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/batch:
+    post:
+      summary: Takes up to 256 updates and gets of the Java client, in the store's own encoding, for this node alone.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        "200":
+          description: A reply for each, in their order and in the store's own encoding.
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        "400": {$ref: '#/components/responses/Error'}
+        default: {$ref: '#/components/responses/Error'}
   /health:
     get:
       summary: Whether this node lives; it answers, and neither its disk nor its machine has failed.

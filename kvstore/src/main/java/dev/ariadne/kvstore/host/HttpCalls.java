@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
@@ -17,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCalls implements Calls, AsyncCalls {
     private static final List<Integer> DENIALS = List.of(401, 403);
     private static final int DENIAL_BYTES_MAX = 1_000;
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(1);
 
     private final Function<NodeId, @Nullable Address> addresses;
     private final Access access;
@@ -52,7 +55,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
     public HttpCalls(Function<NodeId, @Nullable Address> addresses, Access access) {
         this.addresses = addresses;
         this.access = access;
-        this.http = access.client().connectTimeout(Duration.ofSeconds(1)).build();
+        this.http = access.client().connectTimeout(CONNECT_MAX).build();
     }
 
     /** Calls servers that never move, and ask for nothing. */
@@ -91,11 +94,66 @@ public final class HttpCalls implements Calls, AsyncCalls {
                         .handle((response, error) -> reply(address, request, response, error));
     }
 
+    /**
+     * Sends batches, and waits: with two processors or fewer the JDK starts a thread for each answer that nobody waits for. Its client runs
+     * no code of callers, so it needs no pool.
+     */
+    BatchingCalls.Carrier carrier() {
+        HttpClient direct = access.client()
+                .connectTimeout(CONNECT_MAX)
+                .executor(Runnable::run)
+                .build();
+        return (to, requests, batch, nanosMax) -> {
+            Address address = addresses.apply(to);
+            if (address == null) {
+                return Lists.transform(requests, HttpCalls::neverSent);
+            }
+            try {
+                HttpRequest post = post(address, V1Api.BATCH, batch, nanosMax);
+                return replies(address, requests, direct.send(post, BodyHandlers.ofByteArray()), null);
+            } catch (IOException e) {
+                return replies(address, requests, null, e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return unknown(requests);
+            }
+        };
+    }
+
+    static List<KvReply> unknown(List<KvRequest> requests) {
+        return Lists.transform(requests, request -> new KvReply.Unknown(request.id()));
+    }
+
+    private static List<KvReply> replies(
+            Address address,
+            List<KvRequest> requests,
+            @Nullable HttpResponse<byte[]> response,
+            @Nullable Throwable error) {
+        if (response == null || response.statusCode() != 200) {
+            return requests.stream()
+                    .map(request -> reply(address, request, response, error))
+                    .toList();
+        }
+
+        try {
+            List<KvReply> replies = new ArrayList<>();
+            for (Bytes form : Batch.split(Bytes.wrap(response.body()))) {
+                replies.add(KvCodec.decodeReply(form));
+            }
+            return replies.size() == requests.size() ? replies : unknown(requests);
+        } catch (CodecException e) {
+            return unknown(requests);
+        }
+    }
+
     private HttpRequest post(Address address, KvRequest request, long nanosMax) {
-        return access.request(address, V1Api.RPC)
+        return post(address, V1Api.RPC, KvCodec.encode(request), nanosMax);
+    }
+
+    private HttpRequest post(Address address, String path, Bytes body, long nanosMax) {
+        return access.request(address, path)
                 .timeout(Duration.ofNanos(nanosMax))
-                .POST(HttpRequest.BodyPublishers.ofByteArray(
-                        KvCodec.encode(request).toByteArray()))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
                 .build();
     }
 

@@ -45,12 +45,14 @@ import java.util.concurrent.CompletableFuture;
  * GET    /v1/snapshot              a backup of everything, as of one moment
  * GET    /v1/status                where this node stands
  * POST   /v1/rpc                   a KvRequest for a KvReply, both as KvCodec writes them; for this node alone
+ * POST   /v1/batch                 the same for several updates and gets
  * </pre>
  */
 final class V1Api {
     static final String V1 = "/v1/";
     static final String RPC = "/v1/rpc";
 
+    static final String BATCH = "/v1/batch";
     static final String KV = "/v1/kv";
     private static final String WATCH = "/v1/watch";
     private static final String SESSIONS = "/v1/sessions";
@@ -61,18 +63,20 @@ final class V1Api {
     private final HttpApi.Backend backend;
     private final MembersApi members;
     private final ScanApi scans;
+    private final BatchApi batches;
 
     V1Api(HttpApi.Backend backend, MembersApi members) {
         this.backend = backend;
         this.members = members;
         this.scans = new ScanApi(backend);
+        this.batches = new BatchApi(backend);
     }
 
     /** One of a few words for what a path is about, which is not keys. */
     static String kind(String path) {
         String first = path.substring(V1.length()).split("/", 2)[0];
         return switch (first) {
-            case "watch", "sessions", "members", "snapshot", "status", "rpc" -> first;
+            case "watch", "sessions", "members", "snapshot", "status", "rpc", "batch" -> first;
             default -> "other";
         };
     }
@@ -98,13 +102,14 @@ final class V1Api {
             case MEMBERS -> method.equals("GET") ? listMembers(query) : notAllowed("GET");
             case SNAPSHOT -> method.equals("GET") ? snapshot(query) : notAllowed("GET");
             case STATUS -> method.equals("GET") ? status(query) : notAllowed("GET");
+            case BATCH -> method.equals("POST") ? batches.answer(query, body) : notAllowed("POST");
             case RPC -> method.equals("POST") ? rpc(query, body, right, gone) : notAllowed("POST");
             default ->
                 HttpAnswer.line(
                                 404,
                                 "there is no " + path
-                                        + ", only kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status"
-                                        + " and rpc under /v1/")
+                                        + ", only kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
+                                        + " rpc and batch under /v1/")
                         .atOnce();
         };
     }

@@ -99,6 +99,7 @@ class AccessControlTest {
                 "GET /v1/watch",
                 "POST /v1/sessions",
                 "POST /v1/rpc",
+                "POST /v1/batch",
                 "GET /v1/nothing");
         needs(
                 Right.ADMINISTER,

@@ -27,11 +27,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -154,6 +156,30 @@ class SecureNodesTest extends KvNodeFixture {
         }
         assertThat(System.nanoTime() - start).isLessThan(config.operationNanos());
         assertThat(ask(token(USER), 1, "GET", "/v1/kv/key", "")).startsWith("404 ");
+    }
+
+    @Test
+    void batches_find_the_leader_past_a_node_that_is_down_and_need_the_token() throws Exception {
+        startAll();
+        Map<NodeId, Address> servers = new TreeMap<>();
+        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
+        everything_works();
+        nodes.remove(3).close();
+        ClientConfig config = BlockingKvClient.patient(List.copyOf(servers.keySet()));
+        Duration patience = Duration.ofSeconds(25);
+        List<Bytes> keys =
+                IntStream.range(0, 50).mapToObj(i -> Bytes.utf8("key-" + i)).toList();
+        try (AsyncKvClient client = new AsyncKvClient(config, new BatchingCalls(HttpCalls.to(servers, token(USER))))) {
+            var reads = keys.stream()
+                    .map(key -> client.execute(new Put(key, key), patience)
+                            .thenCompose(put -> client.execute(new Get(key), patience)))
+                    .toList();
+            assertThat(reads)
+                    .map(read -> ((Result.Value) ((Done) read.join()).result()).value())
+                    .isEqualTo(keys);
+        }
+        BlockingKvClient empty = new BlockingKvClient(config, new BatchingCalls(HttpCalls.to(servers, token(null))));
+        denied("401: .*a token is needed.*", () -> empty.execute(new Put(keys.get(0), Bytes.EMPTY)));
     }
 
     private static void denied(String pattern, ThrowingCallable call) {

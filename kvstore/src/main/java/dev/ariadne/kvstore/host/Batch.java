@@ -1,0 +1,48 @@
+package dev.ariadne.kvstore.host;
+
+import dev.ariadne.kvstore.command.Command;
+import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.KvOperation.Leased;
+import dev.ariadne.kvstore.command.KvOperation.Stale;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.raft.codec.ByteReader;
+import dev.ariadne.raft.codec.ByteWriter;
+import dev.ariadne.raft.codec.CodecException;
+import dev.ariadne.raft.log.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Requests or replies in one body: their number in four bytes, then each as {@link KvCodec} writes it, after its length in four bytes. */
+final class Batch {
+    static final int SIZE_MAX = 256;
+
+    private Batch() {}
+
+    /** Whether this may be in a batch, whose replies come together: not what waits on purpose, reads many keys, or is for administrators. */
+    static boolean takes(KvRequest.Body body) {
+        return body instanceof Command
+                || body instanceof Get
+                || (body instanceof Stale stale && takes(stale.read()))
+                || (body instanceof Leased leased && takes(leased.read()));
+    }
+
+    static Bytes join(List<Bytes> forms) {
+        ByteWriter out = new ByteWriter().int32(forms.size());
+        forms.forEach(out::bytes);
+        return Bytes.wrap(out.toByteArray());
+    }
+
+    static List<Bytes> split(Bytes batch) throws CodecException {
+        ByteReader in = new ByteReader(batch.toByteArray());
+        int size = in.count("size", Integer.BYTES);
+        if (size > SIZE_MAX) {
+            throw new CodecException("it has " + size + " parts; send " + SIZE_MAX + " at most");
+        }
+        List<Bytes> forms = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            forms.add(in.bytes("part"));
+        }
+        in.end();
+        return forms;
+    }
+}

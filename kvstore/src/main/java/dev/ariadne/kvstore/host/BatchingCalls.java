@@ -1,0 +1,157 @@
+package dev.ariadne.kvstore.host;
+
+import com.google.common.collect.Lists;
+import dev.ariadne.kvstore.command.KvCodec;
+import dev.ariadne.kvstore.command.KvReply;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.NodeId;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets updates and gets share HTTP requests. A call leaves at once unless enough batches are under way to its server; those that wait for
+ * that leave together. So batches grow with the load, and need no timer. Thread-safe; its threads end when they have been idle for a minute.
+ */
+public final class BatchingCalls implements Calls, AsyncCalls {
+    /** To each server: while it syncs one, it can read the other. */
+    private static final int UNDER_WAY_MAX = 2;
+
+    /** Of the requests in a batch. A longer one goes alone. */
+    private static final int BYTES_MAX = 64 << 10;
+
+    /** Sends a batch, once. */
+    interface Carrier {
+        /** Returns a reply for each of the requests, in their order, or throws as {@link Calls#call} does. */
+        List<KvReply> carry(NodeId to, List<KvRequest> requests, Bytes batch, long nanosMax);
+    }
+
+    private record Call(KvRequest request, Bytes form, long nanosMax, CompletableFuture<KvReply> reply) {}
+
+    private final AsyncCalls alone;
+    private final Carrier carrier;
+    private final Executor senders;
+    private final Map<NodeId, Lane> lanes = new ConcurrentHashMap<>();
+
+    /** Calls the same servers, which must know {@code POST /v1/batch}. */
+    public BatchingCalls(HttpCalls http) {
+        this(http, http.carrier(), Executors.newCachedThreadPool(new DefaultThreadFactory("kv-batches", true)));
+    }
+
+    BatchingCalls(AsyncCalls alone, Carrier carrier, Executor senders) {
+        this.senders = senders;
+        this.alone = alone;
+        this.carrier = carrier;
+    }
+
+    @Override
+    public KvReply call(NodeId to, KvRequest request, long nanosMax) {
+        try {
+            return callAsync(to, request, nanosMax).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof DeniedException denied ? denied : e;
+        }
+    }
+
+    @Override
+    public CompletableFuture<KvReply> callAsync(NodeId to, KvRequest request, long nanosMax) {
+        Bytes form = KvCodec.encode(request);
+        if (!Batch.takes(request.body()) || form.length() > BYTES_MAX) {
+            return alone.callAsync(to, request, nanosMax);
+        }
+        CompletableFuture<KvReply> reply = new CompletableFuture<>();
+        lanes.computeIfAbsent(to, Lane::new).add(new Call(request, form, nanosMax, reply));
+        return reply.completeOnTimeout(new KvReply.Unknown(request.id()), nanosMax, TimeUnit.NANOSECONDS);
+    }
+
+    /** The way to one server. */
+    private final class Lane {
+        private final NodeId server;
+
+        /** Guarded by this, like the next two. */
+        private final Queue<Call> waiting = new ArrayDeque<>();
+
+        private int underWay;
+
+        /** Whether a sender is about to take what waits. */
+        private boolean isGathering;
+
+        Lane(NodeId server) {
+            this.server = server;
+        }
+
+        synchronized void add(Call call) {
+            waiting.add(call);
+            sendNext();
+        }
+
+        private synchronized void sendNext() {
+            if (underWay < UNDER_WAY_MAX && !isGathering && !waiting.isEmpty()) {
+                underWay++;
+                isGathering = true;
+                senders.execute(this::send);
+            }
+        }
+
+        private void send() {
+            List<Call> calls = take();
+            sendNext();
+            long nanosMax = calls.stream().mapToLong(Call::nanosMax).max().orElse(0);
+            List<KvRequest> requests = Lists.transform(calls, Call::request);
+            CompletableFuture<List<KvReply>> answer = new CompletableFuture<>();
+            // a server that stalls in the middle of an answer must not keep the place
+            var unused = answer.completeOnTimeout(HttpCalls.unknown(requests), nanosMax, TimeUnit.NANOSECONDS)
+                    .whenComplete((replies, error) -> ended(calls, replies, error));
+            try {
+                Bytes batch = Batch.join(Lists.transform(calls, Call::form));
+                answer.complete(calls.isEmpty() ? List.of() : carrier.carry(server, requests, batch, nanosMax));
+            } catch (RuntimeException e) {
+                answer.completeExceptionally(e);
+            }
+        }
+
+        /** The next batch, without calls whose time is up. */
+        private synchronized List<Call> take() {
+            isGathering = false;
+            List<Call> calls = new ArrayList<>();
+            int room = BYTES_MAX;
+            while (calls.size() < Batch.SIZE_MAX
+                    && !waiting.isEmpty()
+                    && waiting.element().form.length() <= room) {
+                Call call = waiting.remove();
+                if (!call.reply.isDone()) {
+                    calls.add(call);
+                    room -= call.form.length();
+                }
+            }
+
+            return calls;
+        }
+
+        /** Makes room first: what callers do with their replies may take long, or wait for another call. */
+        private void ended(List<Call> calls, List<KvReply> replies, @Nullable Throwable error) {
+            synchronized (this) {
+                underWay--;
+            }
+            sendNext();
+            for (int i = 0; i < calls.size(); i++) {
+                if (error == null) {
+                    calls.get(i).reply.complete(replies.get(i));
+                } else {
+                    calls.get(i).reply.completeExceptionally(error);
+                }
+            }
+        }
+    }
+}
