@@ -5,13 +5,8 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.scenarios.live.BenchClients.Operation;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +18,7 @@ interface BenchedStore extends Closeable {
     int KEYS = 1_000;
 
     String OURS = "ariadne";
+    String OUR_JAVA = "our Java";
     String ETCD_GRPC = "etcd gRPC";
     String JETCD = "jetcd";
 
@@ -34,7 +30,7 @@ interface BenchedStore extends Closeable {
     List<Long> pids();
 
     /** What can be asked of it, by name, in the order in which it is measured: puts come first. */
-    Map<String, Operation> operations() throws IOException, InterruptedException;
+    Map<String, Operation> operations();
 
     /** Waits for a leader. */
     default Address awaitLeader(Duration max) throws IOException, InterruptedException {
@@ -52,12 +48,40 @@ interface BenchedStore extends Closeable {
 
     /** Our own, with the data in a directory below this one. */
     static BenchedStore ariadne(Path directory, String nodeMain) throws IOException {
-        LiveCluster cluster = new LiveCluster(directory.resolve("ariadne"), NODES, nodeMain, ServerJvm.OPTIONS);
+        return ariadneAskedBy(
+                directory,
+                nodeMain,
+                OURS,
+                ImmutableMap.of(
+                        "put",
+                        http(StoreRequests.puts(KEYS)),
+                        "get",
+                        http(StoreRequests.gets(KEYS, "")),
+                        "lease get",
+                        http(StoreRequests.gets(KEYS, "?consistency=lease"))));
+    }
+
+    /** The same with its own client for Java. */
+    static BenchedStore ariadneFromJava(Path directory, String nodeMain) throws IOException {
+        return ariadneAskedBy(
+                directory,
+                nodeMain,
+                OUR_JAVA,
+                ImmutableMap.of(
+                        "put",
+                        JavaClient.calls(StoreRequests.javaPuts(KEYS)),
+                        "get",
+                        JavaClient.calls(StoreRequests.javaGets(KEYS))));
+    }
+
+    private static BenchedStore ariadneAskedBy(
+            Path directory, String nodeMain, String name, Map<String, Operation> operations) throws IOException {
+        LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, ServerJvm.OPTIONS);
         cluster.startAll();
         return new BenchedStore() {
             @Override
             public String name() {
-                return OURS;
+                return name;
             }
 
             @Override
@@ -71,16 +95,8 @@ interface BenchedStore extends Closeable {
             }
 
             @Override
-            public Map<String, Operation> operations() throws IOException, InterruptedException {
-                Map<String, Operation> all = new LinkedHashMap<>();
-                all.put("put", http(StoreRequests.puts(KEYS)));
-                all.put("get", http(StoreRequests.gets(KEYS, "")));
-                String lease = "?consistency=lease";
-                Address leader = awaitLeader(Duration.ofSeconds(1));
-                if (status("http://" + leader + "/v1/kv/some" + lease) != 400) {
-                    all.put("lease get", http(StoreRequests.gets(KEYS, lease)));
-                }
-                return all;
+            public Map<String, Operation> operations() {
+                return operations;
             }
 
             @Override
@@ -88,13 +104,6 @@ interface BenchedStore extends Closeable {
                 cluster.close();
             }
         };
-    }
-
-    private static int status(String uri) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(uri)).build();
-        return HttpClient.newHttpClient()
-                .send(request, BodyHandlers.discarding())
-                .statusCode();
     }
 
     /** The one on the path, with its defaults, through its gateway of JSON. */

@@ -11,6 +11,7 @@ import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.host.Access;
+import dev.ariadne.kvstore.host.BatchingCalls;
 import dev.ariadne.kvstore.host.BlockingKvClient;
 import dev.ariadne.kvstore.host.HttpCalls;
 import dev.ariadne.raft.log.Bytes;
@@ -52,6 +53,10 @@ final class LiveClients implements Closeable {
     private final long restMillis;
     private final long seed;
     private final HttpCalls calls;
+
+    /** For three clients in four, so that both ways meet the faults. */
+    private final BatchingCalls batching;
+
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
@@ -70,6 +75,7 @@ final class LiveClients implements Closeable {
         this.restMillis = restMillis;
         this.seed = seed;
         calls = new HttpCalls(id -> cluster.servers().get(id), Access.OPEN);
+        batching = new BatchingCalls(calls);
     }
 
     void start(int clients) {
@@ -125,7 +131,7 @@ final class LiveClients implements Closeable {
             client = new BlockingKvClient(
                     new ClientConfig(
                             nodes, OPERATION_NANOS, ATTEMPT_NANOS, BACKOFF_NANOS_MIN, BACKOFF_NANOS_MAX, false),
-                    calls);
+                    process % 4 == 0 ? calls : batching);
         }
 
         void run() {

@@ -78,7 +78,7 @@ public final class StoreBench {
         this.out = out;
     }
 
-    /** Measures etcd through jetcd as well, whose jars are in this directory. */
+    /** Measures etcd through jetcd as well, whose jars are in this directory, and the store through its own library. */
     public void addJetcd(Path jars) throws IOException {
         jetcd = new Jetcd(jars);
         if (EtcdCluster.version().isEmpty()) {
@@ -102,6 +102,7 @@ public final class StoreBench {
         }
         if (jetcd != null) {
             figures.printRatios(BenchedStore.OURS, BenchedStore.JETCD, out);
+            figures.printRatios(BenchedStore.OUR_JAVA, BenchedStore.JETCD, out);
         }
         out.flush();
     }
@@ -153,6 +154,7 @@ public final class StoreBench {
             }
             if (jetcd != null) {
                 all.add(warmUp(open.register(BenchedStore.etcdThrough(jetcd, directory))));
+                all.add(warmUp(open.register(BenchedStore.ariadneFromJava(directory, nodeMain))));
             }
             disk(round);
             for (String operation : ours.operations.keySet()) {

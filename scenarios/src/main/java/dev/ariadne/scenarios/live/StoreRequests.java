@@ -2,6 +2,10 @@ package dev.ariadne.scenarios.live;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.raft.log.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -45,6 +49,14 @@ final class StoreRequests {
 
     static List<byte[]> grpcGets(int keys) {
         return each(keys, key -> GrpcDialect.call("/etcdserverpb.KV/Range", fields(key.getBytes(ISO_8859_1))));
+    }
+
+    static List<KvOperation> javaPuts(int keys) {
+        return each(keys, key -> new Put(Bytes.utf8(key), Bytes.copyOf(VALUE)));
+    }
+
+    static List<KvOperation> javaGets(int keys) {
+        return each(keys, key -> new Get(Bytes.utf8(key)));
     }
 
     /** As the arguments of its method. */

@@ -46,7 +46,7 @@ final class BenchStoreCommand implements Callable<Integer> {
     @Option(
             names = "--jetcd",
             paramLabel = "DIR",
-            description = "Also ask etcd through its Java client, whose jars are there.")
+            description = "Also ask both stores through their Java clients; the jars of jetcd are there.")
     private @Nullable Path jetcd;
 
     @Option(names = "--puts", paramLabel = "N", description = "Put so often, and look at what that leaves.")
