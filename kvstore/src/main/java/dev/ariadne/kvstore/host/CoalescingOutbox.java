@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * moment for entries, which bring it along. For the node's loop alone.
  */
 final class CoalescingOutbox implements Outbox {
-    /** How long a commit index waits: a client that puts again as soon as it is answered is back by then. */
-    static final long COMMIT_NANOS_MAX = 1_000_000;
+    /** How long a commit index waits: under load entries leave by then, even those for a follower that is paced. */
+    static final long COMMIT_NANOS_MAX = PacingOutbox.INTERVAL_NANOS;
 
     private final Outbox out;
 

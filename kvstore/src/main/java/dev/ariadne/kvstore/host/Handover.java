@@ -22,7 +22,7 @@ final class Handover {
     }
 
     /** Requests in the first part of a round. Each further part is twice as long, since every part costs a sync. */
-    private static final int FIRST_PART = 32;
+    private static final int FIRST_PART = 64;
 
     private record Call(KvRequest request, CompletableFuture<KvReply> reply) {}
 

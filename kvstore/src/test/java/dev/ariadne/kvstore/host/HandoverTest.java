@@ -62,8 +62,8 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     void a_long_round_is_handed_over_in_growing_parts_before_it_ends() throws Exception {
         List<CompletableFuture<KvReply>> replies = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
-            List<Integer> partsEndAt = onFront(() -> askMany(100, replies));
-            assertThat(partsEndAt).containsExactly(32, 96);
+            List<Integer> partsEndAt = onFront(() -> askMany(200, replies));
+            assertThat(partsEndAt).containsExactly(64, 192);
         }
         loop.start(this);
         for (int i = 0; i < replies.size(); i++) {
