@@ -46,6 +46,12 @@ final class LoadGenerator implements BenchClients {
             return operations / seconds;
         }
 
+        Load plus(Load other) {
+            Histogram both = latencies.copy();
+            both.add(other.latencies);
+            return new Load(operations + other.operations, failures + other.failures, seconds + other.seconds, both);
+        }
+
         /** @param percentile 0 to 100 */
         double millis(double percentile) {
             return latencies.getValueAtPercentile(percentile) / 1e6;

@@ -34,6 +34,10 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         return Files.isReadable(status) ? number(status, "VmHWM:\\s+(\\d+) kB") << 10 : 0;
     }
 
+    ProcessCost plus(ProcessCost other) {
+        return new ProcessCost(cpuSeconds + other.cpuSeconds, writtenBytes + other.writtenBytes);
+    }
+
     ProcessCost since(ProcessCost before) {
         return new ProcessCost(cpuSeconds - before.cpuSeconds, writtenBytes - before.writtenBytes);
     }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +57,9 @@ public final class StoreBench {
     /** Of each case after that: another operation or number of clients takes other ways through the code, which is then compiled anew. */
     private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
 
+    /** Before each turn, while the store before finishes what it had put off. */
+    private static final long LEAD_IN_NANOS = 150_000_000;
+
     private static final Duration START_MAX = Duration.ofSeconds(30);
 
     /** A store that is warm, and what it is asked, by the name of the operation. */
@@ -69,6 +73,10 @@ public final class StoreBench {
     private final String nodeMain;
     private final PrintWriter out;
     private final StoreFigures figures = new StoreFigures();
+
+    /** The p50 of three writers at once, round by round. */
+    private final List<Double> syncMillis = new ArrayList<>();
+
     private @Nullable Jetcd jetcd;
 
     /** @param nodeMain takes the flags of {@code ./ariadne node} */
@@ -97,6 +105,7 @@ public final class StoreBench {
             round(round, etcd.isPresent());
         }
         figures.printMedians(out);
+        figures.printBySyncs(new Case(BenchedStore.OURS, "put", 1), syncMillis, out);
         if (etcd.isPresent()) {
             figures.printRatios(BenchedStore.OURS, BenchedStore.ETCD_GRPC, out);
         }
@@ -109,13 +118,15 @@ public final class StoreBench {
 
     /** Those of virtual machines are now faster, now slower. */
     private void disk(int round) throws IOException {
+        Histogram three = RawBench.sync(options.directory, 3, true, options.nanos());
+        syncMillis.add(three.getValueAtPercentile(50) / 1e6);
         out.printf(
                 Locale.ROOT,
                 "round %d: fdatasync of 4 KiB on %s, preallocated: %s; with three writers: %s; of a growing file: %s%n",
                 round,
                 Files.getFileStore(options.directory).type(),
                 times(RawBench.sync(options.directory, 1, true, options.nanos())),
-                times(RawBench.sync(options.directory, 3, true, options.nanos())),
+                times(three),
                 times(RawBench.sync(options.directory, 1, false, options.nanos())));
         out.flush();
     }
@@ -142,7 +153,7 @@ public final class StoreBench {
                 nanos.getValueAtPercentile(99) / 1e6);
     }
 
-    /** New stores take turns at each case, so that what is compared is seconds apart: a machine's speed may change within minutes. */
+    /** Of new stores. */
     private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
         try (Closer open = Closer.create()) {
@@ -159,9 +170,7 @@ public final class StoreBench {
             disk(round);
             for (String operation : ours.operations.keySet()) {
                 for (int clients : options.clients) {
-                    for (Running each : all) {
-                        measure(each, operation, clients);
-                    }
+                    measure(all, operation, clients);
                 }
             }
         } finally {
@@ -187,19 +196,35 @@ public final class StoreBench {
         return running;
     }
 
-    private void measure(Running running, String operation, int clients) throws IOException, InterruptedException {
-        Operation asked = running.operations.get(operation);
-        if (asked == null) {
-            return;
+    /** The stores take turns of a second: the speed of a virtual machine may change by half from one moment to the next. */
+    private void measure(List<Running> all, String operation, int clients) throws IOException, InterruptedException {
+        try (Closer open = Closer.create()) {
+            Map<BenchedStore, BenchClients> asking = new LinkedHashMap<>();
+            for (Running each : all) {
+                Operation asked = each.operations.get(operation);
+                if (asked != null) {
+                    BenchClients connected = open.register(each.clients(clients, asked));
+                    connected.run(options.nanos() / 4);
+                    asking.put(each.store, connected);
+                }
+            }
+            Map<Case, Measured> sums = new LinkedHashMap<>();
+            int turns = (int) Math.ceil(options.seconds);
+            for (int i = 0; i < turns; i++) {
+                for (Map.Entry<BenchedStore, BenchClients> each : asking.entrySet()) {
+                    Measured turn = turn(each.getKey(), each.getValue(), options.nanos() / turns);
+                    sums.merge(new Case(each.getKey().name(), operation, clients), turn, Measured::plus);
+                }
+            }
+            sums.forEach(figures::add);
         }
-        BenchedStore store = running.store;
-        try (BenchClients generator = running.clients(clients, asked)) {
-            generator.run(options.nanos() / 4);
-            ProcessCost before = ProcessCost.of(store.pids());
-            Load load = generator.run(options.nanos());
-            figures.add(
-                    new Case(store.name(), operation, clients),
-                    new Measured(load, ProcessCost.of(store.pids()).since(before)));
-        }
+    }
+
+    private static Measured turn(BenchedStore store, BenchClients clients, long nanos)
+            throws IOException, InterruptedException {
+        clients.run(LEAD_IN_NANOS);
+        ProcessCost before = ProcessCost.of(store.pids());
+        Load load = clients.run(nanos);
+        return new Measured(load, ProcessCost.of(store.pids()).since(before));
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.live;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.scenarios.live.LoadGenerator.Load;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,7 +18,11 @@ final class StoreFigures {
     /** What is measured at a time. */
     record Case(String store, String operation, int clients) {}
 
-    record Measured(Load load, ProcessCost cost) {}
+    record Measured(Load load, ProcessCost cost) {
+        Measured plus(Measured other) {
+            return new Measured(load.plus(other.load), cost.plus(other.cost));
+        }
+    }
 
     private final Map<Case, List<Measured>> rounds = new LinkedHashMap<>();
 
@@ -49,27 +55,57 @@ final class StoreFigures {
         });
     }
 
-    /** The throughput of one store by that of another in the same round, for all that both can do. */
+    /** The throughput of one store by that of another in the same round, and its p99, for all that both can do. */
     void printRatios(String store, String peer, PrintWriter out) {
-        out.printf("%n%-20s %7s %10s   %s%n", store + " / " + peer, "clients", "median", "rounds");
+        out.printf("%n%-20s %7s   %-24s %s%n", store + " / " + peer, "clients", "per s: median (rounds)", "p99");
         rounds.forEach((what, ours) -> {
             List<Measured> theirs = rounds.get(new Case(peer, what.operation, what.clients));
             if (what.store.equals(store) && theirs != null) {
-                List<Double> ratios = IntStream.range(0, ours.size())
-                        .mapToObj(i -> ours.get(i).load.perSecond()
-                                / theirs.get(i).load.perSecond())
-                        .toList();
                 out.printf(
                         Locale.ROOT,
-                        "%-20s %7d %10.2f   %s%n",
+                        "%-20s %7d   %-24s %s%n",
                         what.operation,
                         what.clients,
-                        median(ratios, Comparator.naturalOrder()),
-                        ratios.stream()
-                                .map(ratio -> String.format(Locale.ROOT, "%.2f", ratio))
-                                .collect(Collectors.joining(" ")));
+                        ratios(each(ours, Load::perSecond), each(theirs, Load::perSecond)),
+                        ratios(each(ours, load -> load.millis(99)), each(theirs, load -> load.millis(99))));
             }
         });
+    }
+
+    /**
+     * The p50 of a case by the time of two syncs in the same round, if it was measured.
+     *
+     * @param syncMillis of one, round by round
+     */
+    void printBySyncs(Case what, List<Double> syncMillis, PrintWriter out) {
+        List<Measured> ours = rounds.get(what);
+        if (ours != null) {
+            out.printf(
+                    Locale.ROOT,
+                    "%np50 of %s %s with %d client / two syncs of three writers: %s%n",
+                    what.store,
+                    what.operation,
+                    what.clients,
+                    ratios(each(ours, load -> load.millis(50)), Lists.transform(syncMillis, one -> 2 * one)));
+        }
+    }
+
+    private static List<Double> each(List<Measured> all, Function<Load, Double> figure) {
+        return Lists.transform(all, measured -> figure.apply(measured.load));
+    }
+
+    /** Their median, then each. */
+    private static String ratios(List<Double> dividends, List<Double> divisors) {
+        List<Double> ratios = IntStream.range(0, dividends.size())
+                .mapToObj(i -> dividends.get(i) / divisors.get(i))
+                .toList();
+        return ratios.stream()
+                .map(StoreFigures::ratio)
+                .collect(Collectors.joining(" ", ratio(median(ratios, Comparator.naturalOrder())) + " (", ")"));
+    }
+
+    private static String ratio(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 
     private static <T> T median(List<T> all, Comparator<T> order) {

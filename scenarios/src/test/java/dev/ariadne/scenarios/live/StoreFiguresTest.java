@@ -1,12 +1,14 @@
 package dev.ariadne.scenarios.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.ariadne.scenarios.live.LoadGenerator.Load;
 import dev.ariadne.scenarios.live.StoreFigures.Case;
 import dev.ariadne.scenarios.live.StoreFigures.Measured;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
@@ -23,12 +25,38 @@ class StoreFiguresTest {
         figures.printRatios("ours", "theirs", new PrintWriter(text));
         assertThat(text.toString().replaceAll("\\s+", " "))
                 .contains("ours put 64 400 ", "theirs put 64 100 ")
-                .endsWith("ours / theirs clients median rounds put 64 3.00 3.00 2.00 8.00 ");
+                .endsWith(
+                        "ours / theirs clients per s: median (rounds) p99 put 64 3.00 (3.00 2.00 8.00) 0.33 (0.33 0.50 0.12) ");
+    }
+
+    @Test
+    void a_latency_is_compared_with_the_syncs_of_its_round() {
+        Case put = new Case("ours", "put", 1);
+        add(put, 1_000, 2_000, 500);
+        StringWriter text = new StringWriter();
+        figures.printBySyncs(put, List.of(1.0, 1.0, 0.5), new PrintWriter(text));
+        assertThat(text.toString().strip()).endsWith("two syncs of three writers: 0.50 (0.50 0.25 2.00)");
+    }
+
+    @Test
+    void turns_add_up() {
+        Measured both = second(1_000).plus(second(100));
+        assertThat(both.load().perSecond()).isEqualTo(550);
+        assertThat(both.load().millis(50)).isCloseTo(1, within(0.01));
+        assertThat(both.load().millis(99)).isCloseTo(10, within(0.01));
+        assertThat(both.cost()).isEqualTo(new ProcessCost(2, 6));
     }
 
     private void add(Case what, long... perSecond) {
         for (long operations : perSecond) {
-            figures.add(what, new Measured(new Load(operations, 0, 1, new Histogram(3)), new ProcessCost(0, 0)));
+            figures.add(what, second(operations));
         }
+    }
+
+    /** Of one client. */
+    private static Measured second(long operations) {
+        Histogram latencies = new Histogram(3);
+        latencies.recordValueWithCount(1_000_000_000 / operations, operations);
+        return new Measured(new Load(operations, 0, 1, latencies), new ProcessCost(1, 3));
     }
 }
