@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.host.RequestReader.Request;
 import dev.ariadne.kvstore.host.RequestReader.Step;
+import dev.ariadne.raft.log.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -11,7 +12,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -189,7 +189,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             if (refusal == null && message instanceof HttpRequest begun) {
                 take(context, reader.begin(begun));
                 if (refusal == null && HttpUtil.is100ContinueExpected(begun)) {
-                    var unused = context.writeAndFlush(HttpResponses.goAhead());
+                    var unused = context.writeAndFlush(HttpResponses.goAhead(context.alloc()));
                 }
             }
             if (refusal == null && message instanceof HttpContent content) {
@@ -252,22 +252,23 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         reader.release(request);
-        HttpAnswer given = answer == null ? HttpAnswer.line(500, "a mistake in the program: " + bug) : answer;
+        HttpAnswer given = HttpApi.inFormOf(
+                request.target(), answer == null ? HttpAnswer.line(500, "a mistake in the program: " + bug) : answer);
         boolean keepAlive = request.keepAlive() && !lastAnswer;
         turn(Phase.WRITING);
         if (isForHead(request)) {
             if (given.rest() != null) {
                 given.rest().end();
             }
-            context.writeAndFlush(HttpResponses.headOnly(HttpApi.inFormOf(request.target(), given), keepAlive))
+            context.writeAndFlush(HttpResponses.head(context.alloc(), given, keepAlive, false))
                     .addListener((ChannelFuture written) -> written(context, written, keepAlive));
         } else if (given.rest() == null) {
-            context.writeAndFlush(HttpResponses.of(HttpApi.inFormOf(request.target(), given), keepAlive))
+            context.writeAndFlush(HttpResponses.whole(context.alloc(), given, keepAlive))
                     .addListener((ChannelFuture written) -> written(context, written, keepAlive));
         } else {
             parts = given.rest();
-            var unused = context.write(HttpResponses.head(given, keepAlive));
-            writePart(context, given.rest(), keepAlive);
+            var unused = context.write(HttpResponses.head(context.alloc(), given, keepAlive, request.takesChunks()));
+            writePart(context, given.rest(), keepAlive, request.takesChunks());
         }
     }
 
@@ -280,21 +281,24 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Writes the next part of an answer; the one after it when the client has taken this one. */
-    private void writePart(ChannelHandlerContext context, HttpParts rest, boolean keepAlive) {
+    private void writePart(ChannelHandlerContext context, HttpParts rest, boolean keepAlive, boolean chunked) {
         turn(Phase.WRITING);
         if (!rest.hasNext()) {
             parts = null;
-            context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+            context.writeAndFlush(HttpResponses.part(context.alloc(), Bytes.EMPTY, chunked))
                     .addListener((ChannelFuture written) -> written(context, written, keepAlive));
             return;
         }
-        context.writeAndFlush(HttpResponses.part(rest.next())).addListener((ChannelFuture written) -> {
-            if (written.isSuccess()) {
-                writePart(context, rest, keepAlive);
-            } else {
-                close(context);
-            }
-        });
+        Bytes part = rest.next();
+        boolean isChunk = chunked && !part.isEmpty(); // an empty one would be the last
+        context.writeAndFlush(HttpResponses.part(context.alloc(), part, isChunk))
+                .addListener((ChannelFuture written) -> {
+                    if (written.isSuccess()) {
+                        writePart(context, rest, keepAlive, chunked);
+                    } else {
+                        close(context);
+                    }
+                });
     }
 
     private void goOn(ChannelHandlerContext context) {
@@ -315,17 +319,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void end(ChannelHandlerContext context, HttpAnswer last) {
         turn(Phase.DRAINING);
         context.channel().config().setAutoRead(true);
-        context.writeAndFlush(HttpResponses.of(last, false)).addListener((ChannelFuture written) -> {
-            if (written.isSuccess() && context.channel() instanceof SocketChannel socket) {
-                SslHandler tls = socket.pipeline().get(SslHandler.class);
-                // without a word of farewell a client must take the answer for one that was cut short (RFC 8446, §6.1)
-                ChannelFuture farewell = tls == null ? written : tls.closeOutbound();
-                farewell.addListener(
-                        said -> socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
-            } else {
-                close(context);
-            }
-        });
+        context.writeAndFlush(HttpResponses.whole(context.alloc(), last, false))
+                .addListener((ChannelFuture written) -> {
+                    if (written.isSuccess() && context.channel() instanceof SocketChannel socket) {
+                        SslHandler tls = socket.pipeline().get(SslHandler.class);
+                        // without a word of farewell a client must take the answer for one that was cut short (RFC
+                        // 8446, §6.1)
+                        ChannelFuture farewell = tls == null ? written : tls.closeOutbound();
+                        farewell.addListener(
+                                said -> socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
+                    } else {
+                        close(context);
+                    }
+                });
     }
 
     private void turn(Phase next) {

@@ -14,7 +14,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequestDecoder;
-import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -120,7 +119,6 @@ final class HttpFront implements Closeable {
     static <C extends Channel> C pipeline(C channel, HttpConnection connection, HttpLimits limits) {
         channel.pipeline()
                 .addLast(connection.watch())
-                .addLast(new HttpResponseEncoder())
                 .addLast(new Decoder(new HttpDecoderConfig()
                         .setMaxInitialLineLength(limits.lineBytesMax())
                         .setMaxHeaderSize(limits.headersBytesMax())

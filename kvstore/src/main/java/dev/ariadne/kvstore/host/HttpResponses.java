@@ -1,28 +1,26 @@
 package dev.ariadne.kvstore.host;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.ariadne.raft.log.Bytes;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpResponse;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Answers as they go over the wire. */
+/**
+ * Answers as they go over the wire, each piece in one buffer. Netty's encoder would build a table of headers for every answer, which costs
+ * more than the rest of a small one. No header holds anything that a client has sent.
+ */
 final class HttpResponses {
     /** RFC 9110, §5.6.7. */
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
+
+    private static final String END = "\r\n";
 
     /** A second and how it is written. */
     private record Moment(long second, String text) {}
@@ -32,54 +30,60 @@ final class HttpResponses {
     private HttpResponses() {}
 
     /** That the body may come. */
-    static FullHttpResponse goAhead() {
-        return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER);
+    static ByteBuf goAhead(ByteBufAllocator buffers) {
+        return buffer(buffers, "HTTP/1.1 100 Continue" + END + END, Bytes.EMPTY, "");
     }
 
     /** @param keepAlive whether another request may follow */
-    static FullHttpResponse of(HttpAnswer answer, boolean keepAlive) {
-        FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(answer.status()),
-                Unpooled.wrappedBuffer(answer.body().toByteArray()));
-        HttpHeaders headers = response.headers();
-        if (answer.status() != HttpResponseStatus.NO_CONTENT.code()) {
-            headers.set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length());
+    static ByteBuf whole(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive) {
+        return buffer(buffers, text(answer, keepAlive, false), answer.body(), "");
+    }
+
+    /**
+     * The head alone: to who asked for no more, or before the parts.
+     *
+     * @param chunked whether chunks follow
+     */
+    static ByteBuf head(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive, boolean chunked) {
+        return buffer(buffers, text(answer, keepAlive, chunked), Bytes.EMPTY, "");
+    }
+
+    /** A part of a body; an empty one ends it. Without chunks it takes the end of the connection to do so. */
+    static ByteBuf part(ByteBufAllocator buffers, Bytes part, boolean chunked) {
+        return chunked
+                ? buffer(buffers, Integer.toHexString(part.length()) + END, part, END)
+                : buffer(buffers, "", part, "");
+    }
+
+    private static String text(HttpAnswer answer, boolean keepAlive, boolean chunked) {
+        HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status());
+        StringBuilder head = new StringBuilder(160).append("HTTP/1.1 ").append(status.code());
+        head.append(' ').append(status.reasonPhrase()).append(END);
+        if (chunked) {
+            header(head, "transfer-encoding", "chunked");
+        } else if (answer.rest() == null && !status.equals(HttpResponseStatus.NO_CONTENT)) {
+            header(head, "content-length", Integer.toString(answer.body().length()));
         }
-        set(headers, answer, keepAlive);
-        return response;
-    }
-
-    /** What would have come, without its body: to who asked for the head alone. */
-    static FullHttpResponse headOnly(HttpAnswer answer, boolean keepAlive) {
-        FullHttpResponse response = of(answer, keepAlive);
-        if (answer.rest() != null) {
-            response.headers().remove(HttpHeaderNames.CONTENT_LENGTH); // nobody knows it
-        }
-        return response.replace(Unpooled.EMPTY_BUFFER);
-    }
-
-    /** The head of an answer that comes part by part. */
-    static HttpResponse head(HttpAnswer answer, boolean keepAlive) {
-        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
-        set(head.headers(), answer, keepAlive);
-        head.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
-        return head;
-    }
-
-    static HttpContent part(Bytes part) {
-        return new DefaultHttpContent(Unpooled.wrappedBuffer(part.toByteArray()));
-    }
-
-    private static void set(HttpHeaders headers, HttpAnswer answer, boolean keepAlive) {
-        headers.set(HttpHeaderNames.DATE, date());
+        header(head, "date", date());
         if (!answer.contentType().isEmpty()) {
-            headers.set(HttpHeaderNames.CONTENT_TYPE, answer.contentType());
+            header(head, "content-type", answer.contentType());
         }
-        answer.headers().forEach(headers::set);
+        answer.headers().forEach((name, value) -> header(head, name, value));
         if (!keepAlive) {
-            headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            header(head, "connection", "close");
         }
+        return head.append(END).toString();
+    }
+
+    private static void header(StringBuilder head, String name, String value) {
+        head.append(name).append(": ").append(value).append(END);
+    }
+
+    private static ByteBuf buffer(ByteBufAllocator buffers, String before, Bytes bytes, String after) {
+        return buffers.ioBuffer(before.length() + bytes.length() + after.length())
+                .writeBytes(before.getBytes(ISO_8859_1))
+                .writeBytes(bytes.toByteArray())
+                .writeBytes(after.getBytes(ISO_8859_1));
     }
 
     private static String date() {

@@ -32,8 +32,12 @@ import org.jspecify.annotations.Nullable;
  * as that can be known, so that nothing is kept of it. After an objection it must not be used any more.
  */
 final class RequestReader {
-    /** A request that has arrived as a whole. */
-    record Request(String method, String target, Bytes body, Right right, boolean keepAlive) {}
+    /**
+     * A request that has arrived as a whole.
+     *
+     * @param takesChunks whether its client knows them; one that does not is not kept alive
+     */
+    record Request(String method, String target, Bytes body, Right right, boolean keepAlive, boolean takesChunks) {}
 
     /** What a piece leads to: a request, or an objection as the client is told it, or neither yet. */
     record Step(@Nullable Request request, @Nullable HttpAnswer objection) {
@@ -151,7 +155,7 @@ final class RequestReader {
             return HttpAnswer.line(400, "the target of a request begins with a slash and is UTF-8");
         }
         target = asked;
-        boolean isOld = !begun.protocolVersion().equals(HttpVersion.HTTP_1_1);
+        boolean isOld = isOld(begun);
         int hosts = begun.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts > 1 || (hosts == 0 && !isOld)) {
             return HttpAnswer.line(400, "a request has one header Host, not " + hosts); // RFC 9112, §3.2
@@ -234,12 +238,14 @@ final class RequestReader {
             body.reset();
         }
         head = null;
-        return new Step(new Request(begun.method().name(), target, Bytes.wrap(whole), right, isKeepAlive(begun)), null);
+        boolean keepAlive = !isOld(begun) && HttpUtil.isKeepAlive(begun);
+        return new Step(
+                new Request(begun.method().name(), target, Bytes.wrap(whole), right, keepAlive, !isOld(begun)), null);
     }
 
-    /** Of HTTP/1.0 the default is known here and nothing more. */
-    private static boolean isKeepAlive(HttpRequest begun) {
-        return begun.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(begun);
+    /** Of HTTP/1.0 the default is known here and nothing more: one request on a connection. */
+    private static boolean isOld(HttpRequest begun) {
+        return !begun.protocolVersion().equals(HttpVersion.HTTP_1_1);
     }
 
     /**

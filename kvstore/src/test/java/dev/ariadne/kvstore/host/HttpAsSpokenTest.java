@@ -15,6 +15,8 @@ import dev.ariadne.raft.log.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,27 @@ class HttpAsSpokenTest implements EmptyBackend {
     public CompletableFuture<Outcome> readHere(Read read, CompletableFuture<Void> gone) {
         watching = gone;
         return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<Optional<HttpApi.Download>> snapshot() {
+        List<Bytes> parts = List.of(Bytes.utf8("seventeen letters"), Bytes.EMPTY, Bytes.utf8("!"));
+        return CompletableFuture.completedFuture(
+                Optional.of(new HttpApi.Download(7, new HttpParts(parts.iterator(), () -> {}))));
+    }
+
+    @Test
+    void an_answer_of_unknown_length_comes_in_chunks_to_who_knows_them() {
+        assertThat(say("GET /v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .contains("\r\ntransfer-encoding: chunked\r\n")
+                .doesNotContain("content-length")
+                .endsWith("\r\n\r\n11\r\nseventeen letters\r\n1\r\n!\r\n0\r\n\r\n");
+        assertThat(say("GET /v1/snapshot HTTP/1.0\r\n\r\n"))
+                .doesNotContain("transfer-encoding", "content-length")
+                .endsWith("\r\nconnection: close\r\n\r\nseventeen letters!");
+        assertThat(say("HEAD /v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .doesNotContain("content-length")
+                .endsWith("\r\nRevision: 7\r\n\r\n");
     }
 
     @Test
