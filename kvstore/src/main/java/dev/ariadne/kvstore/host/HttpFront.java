@@ -52,15 +52,20 @@ final class HttpFront implements Closeable {
     /**
      * Takes the address; connections wait until {@link #start}.
      *
+     * @param pollNanos see {@link PollingHandler}
      * @param complaints hears in a line of clients that cannot be served as they come, now and then
      */
-    HttpFront(Address listen, HttpLimits limits, Security security, Consumer<String> complaints) throws IOException {
+    HttpFront(Address listen, HttpLimits limits, Security security, long pollNanos, Consumer<String> complaints)
+            throws IOException {
         this.limits = limits;
         this.security = security;
         this.access = security.access(listen);
         this.plain = new PlainHttp(complaints);
         int count = Math.max(1, Math.min(LOOPS_MAX, Runtime.getRuntime().availableProcessors() / 4));
-        loops = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("http", true), Sockets.BEST.handlers());
+        loops = new MultiThreadIoEventLoopGroup(
+                count,
+                new DefaultThreadFactory("http", true),
+                PollingHandler.around(Sockets.BEST.handlers(), pollNanos));
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops)
                 .channel(Sockets.BEST.server())

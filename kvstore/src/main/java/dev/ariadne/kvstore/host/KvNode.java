@@ -132,12 +132,12 @@ public final class KvNode implements Closeable {
             listener.refused(line);
         };
         loop = new NodeLoop("node-" + config.id(), listener, clock);
-        ThreadWorkers workers = new ThreadWorkers(loop);
+        ThreadWorkers workers = new ThreadWorkers(loop, config.pollNanos());
         transport = new TcpTransport(config.listen(), wire, Map.of(), refusals, loop::fail);
         outbox = new CoalescingOutbox(transport);
         pacing = new PacingOutbox(outbox, loop::now);
         open.push(transport);
-        http = new HttpFront(config.clients(), config.http(), config.security(), refusals);
+        http = new HttpFront(config.clients(), config.http(), config.security(), config.pollNanos(), refusals);
         open.push(http);
         NodeDisk disk = NodeDisk.open(config);
         open.push(disk);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param data its directory
  * @param security what it asks of others and shows them
  * @param http what clients may cost
+ * @param pollNanos how long its threads look for more work before they sleep, while that comes so soon; zero for not at all
  */
 public record KvNodeConfig(
         int id,
@@ -39,13 +40,15 @@ public record KvNodeConfig(
         RaftNodeConfig raft,
         ServerConfig server,
         Security security,
-        HttpLimits http) {
+        HttpLimits http,
+        long pollNanos) {
     /** For use by a few hundred clients. A watch ends before the proxies on its way give up, which most do after a minute. */
     public static final ServerConfig SERVER = new ServerConfig(10_000, 10_000, 10_000, 55_000_000_000L, 1_000_000_000);
 
     public KvNodeConfig {
         cluster = List.copyOf(cluster);
         checkArgument(id >= 1, "node id %s is not positive", id);
+        checkArgument(pollNanos >= 0, "the time to poll, %s ns, is negative", pollNanos);
         checkArgument(!cluster.isEmpty(), "a cluster without an address");
         checkArgument(
                 cluster.stream().distinct().count() == cluster.size(),
@@ -75,6 +78,21 @@ public record KvNodeConfig(
     /** Whether the others may look for this node at an address. */
     boolean isAt(String address) {
         return address.equals(listen.toString()) || listensEverywhere();
+    }
+
+    /** Of a node that does not poll. */
+    public KvNodeConfig(
+            int id,
+            Address listen,
+            List<Address> cluster,
+            boolean joins,
+            Address clients,
+            Path data,
+            RaftNodeConfig raft,
+            ServerConfig server,
+            Security security,
+            HttpLimits http) {
+        this(id, listen, cluster, joins, clients, data, raft, server, security, http, 0);
     }
 
     /** Of a node that asks nothing of anybody, with the usual limits. */

@@ -61,7 +61,7 @@ class HttpFrontTest implements EmptyBackend {
 
     @BeforeEach
     void start() throws IOException {
-        front = new HttpFront(new Address("127.0.0.1", 0), LIMITS, Security.NONE, line -> {});
+        front = new HttpFront(new Address("127.0.0.1", 0), LIMITS, Security.NONE, 500_000, line -> {});
         front.start(new HttpApi(this));
     }
 

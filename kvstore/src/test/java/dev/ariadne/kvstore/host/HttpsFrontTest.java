@@ -40,7 +40,7 @@ class HttpsFrontTest implements EmptyBackend {
         Signed own = new TestAuthority(temporary, "ours").sign("node-1");
         Security security = Security.of(
                 new Security.Files(null, null, null, own.certificate(), own.key(), null, null, null, null, false));
-        front = new HttpFront(new Address("127.0.0.1", 0), HttpLimits.DEFAULT, security, complaints::add);
+        front = new HttpFront(new Address("127.0.0.1", 0), HttpLimits.DEFAULT, security, 0, complaints::add);
         front.start(new HttpApi(this));
     }
 

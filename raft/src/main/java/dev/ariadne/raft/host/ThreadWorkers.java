@@ -17,10 +17,17 @@ import java.util.function.Consumer;
  */
 public final class ThreadWorkers implements Workers, Closeable {
     private final NodeLoop loop;
+    private final long pollNanos;
     private final List<Actor<?, ?>> actors = new ArrayList<>();
 
     public ThreadWorkers(NodeLoop loop) {
+        this(loop, 0);
+    }
+
+    /** @param pollNanos for {@link Polling}, where the threads may run turns */
+    public ThreadWorkers(NodeLoop loop, long pollNanos) {
         this.loop = loop;
+        this.pollNanos = pollNanos;
     }
 
     @Override
@@ -51,6 +58,8 @@ public final class ThreadWorkers implements Workers, Closeable {
 
         /** An empty one is the last. Bounded by what the node lets be in flight. */
         private final Mailbox<Optional<J>> jobs = new Mailbox<>();
+
+        private final Polling polling = new Polling(pollNanos);
 
         Actor(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> answers) {
             this.batch = batch;
@@ -94,7 +103,7 @@ public final class ThreadWorkers implements Workers, Closeable {
         private List<Optional<J>> take() {
             try {
                 if (loop.isLent()) {
-                    jobs.sleep(Long.MAX_VALUE);
+                    polling.await(() -> jobs.size() > 0, () -> jobs.sleep(Long.MAX_VALUE));
                 } else {
                     jobs.await(Long.MAX_VALUE);
                 }

@@ -134,6 +134,9 @@ public final class NodeCommand implements Callable<Integer> {
     private boolean printConfig;
 
     @Mixin
+    private final PollOption poll = new PollOption();
+
+    @Mixin
     private final LimitOptions limits = new LimitOptions();
 
     @Mixin
@@ -219,7 +222,8 @@ public final class NodeCommand implements Callable<Integer> {
                         KvNodeConfig.SERVER.watchNanosMax(),
                         KvNodeConfig.SERVER.readNanosMax()),
                 security.read(),
-                limits.read());
+                limits.read(),
+                poll.nanos());
     }
 
     private RaftNodeConfig raft() {

@@ -1,0 +1,50 @@
+package dev.ariadne.scenarios.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flag that says how long a busy node's threads poll before they sleep. */
+final class PollOption {
+    private static final int USUAL_MICROS = 500;
+    private static final int MICROS_MAX = 10_000;
+
+    @Option(
+            names = "--poll-micros",
+            description =
+                    "How long threads look for more work before they sleep, while requests come that close together:"
+                            + " less latency, for up to two busy processors. Default: " + USUAL_MICROS
+                            + "; 0 with one processor, or with only some of the machine's, as under a quota.")
+    private @Nullable Integer micros;
+
+    /** @throws UsageException if it makes no sense */
+    long nanos() {
+        int chosen = micros == null ? usualMicros(Runtime.getRuntime().availableProcessors(), statistics()) : micros;
+        if (chosen < 0 || chosen > MICROS_MAX) {
+            throw new UsageException("--poll-micros is within 0 and " + MICROS_MAX + ", not " + chosen);
+        }
+        return chosen * 1_000L;
+    }
+
+    /**
+     * Polling would use a quota up, and all threads would then be stopped for the rest of its period.
+     *
+     * @param statistics of Linux, with a line for each processor of the machine
+     */
+    static int usualMicros(int available, List<String> statistics) {
+        long all =
+                statistics.stream().filter(line -> line.matches("cpu\\d+ .*")).count();
+        return available > 1 && available >= all ? USUAL_MICROS : 0;
+    }
+
+    private static List<String> statistics() {
+        try {
+            return Files.readAllLines(Path.of("/proc/stat"));
+        } catch (IOException notLinux) {
+            return List.of();
+        }
+    }
+}
