@@ -16,6 +16,7 @@ final class JdkRules {
         garbage(rules);
         monitors(rules);
         chance(rules);
+        reflection(rules);
         processors(rules);
         machine(rules);
         NetRules.add(rules);
@@ -155,6 +156,14 @@ final class JdkRules {
                 "java/util/Hashtable",
                 "java/util/Objects",
                 "java/util/ImmutableCollections*");
+    }
+
+    private static void reflection(Rules rules) {
+        for (String member : List.of("Method", "Constructor")) {
+            String all = member + "s()[Ljava/lang/reflect/" + member + ";";
+            rules.result("java/lang/Class.get" + all, "ReflectionHooks.sorted");
+            rules.result("java/lang/Class.getDeclared" + all, "ReflectionHooks.sorted");
+        }
     }
 
     /** What the JDK has once made of the number of processors, which decides how often threads look again before they wait. */
