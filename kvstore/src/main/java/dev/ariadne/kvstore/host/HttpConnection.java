@@ -323,8 +323,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 .addListener((ChannelFuture written) -> {
                     if (written.isSuccess() && context.channel() instanceof SocketChannel socket) {
                         SslHandler tls = socket.pipeline().get(SslHandler.class);
-                        // without a word of farewell a client must take the answer for one that was cut short (RFC
-                        // 8446, §6.1)
+                        // without a farewell a client must take the answer for cut short (RFC 8446, §6.1)
                         ChannelFuture farewell = tls == null ? written : tls.closeOutbound();
                         farewell.addListener(
                                 said -> socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE));

@@ -12,8 +12,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Answers as they go over the wire, each piece in one buffer. Netty's encoder would build a table of headers for every answer, which costs
- * more than the rest of a small one. No header holds anything that a client has sent.
+ * Answers as they go over the wire, each piece in one buffer. Netty's encoder would need a table of headers for every answer, which
+ * shows in the rate of puts. No header holds anything that a client has sent.
  */
 final class HttpResponses {
     /** RFC 9110, §5.6.7. */
