@@ -49,7 +49,6 @@ final class PollingHandler implements IoHandler {
 
     @Override
     public int run(IoHandlerContext context) {
-        handled = 0;
         polling.await(() -> look(context), () -> sleep(context));
         return handled;
     }

@@ -16,7 +16,7 @@ final class PollOption {
             names = "--poll-micros",
             description =
                     "How long threads look for more work before they sleep, while requests come that close together:"
-                            + " less latency, for up to two busy processors. Default: " + USUAL_MICROS
+                            + " less latency, for up to three busy processors. Default: " + USUAL_MICROS
                             + "; 0 with one processor, or with only some of the machine's, as under a quota.")
     private @Nullable Integer micros;
 
