@@ -393,6 +393,11 @@ public final class Sim {
         return Collections.unmodifiableList(notes);
     }
 
+    /** Returns what the run's machines reported without failing the run, such as an uncaught exception in a server. */
+    public List<String> warnings() {
+        return machines == null ? List.of() : machines.warnings();
+    }
+
     public Map<String, Supplier<String>> attachments() {
         return Collections.unmodifiableMap(attachments);
     }

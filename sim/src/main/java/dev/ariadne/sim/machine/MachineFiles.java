@@ -20,7 +20,6 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a process, as the hooks of the JDK ask for them. */
@@ -39,14 +38,13 @@ final class MachineFiles extends FileCalls {
 
     /**
      * @param standard input, output and output for errors
-     * @param readableOutside see {@link SimFiles}
      */
-    MachineFiles(
-            ThreadedHost host, String workingDirectory, List<FileHandle> standard, Predicate<Path> readableOutside) {
+    MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard) {
+        String workingDirectory = SystemProperties.WORKING_DIRECTORY;
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
         files = new SimFiles(
-                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), readableOutside);
+                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains);
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (FileHandle stream : standard) {

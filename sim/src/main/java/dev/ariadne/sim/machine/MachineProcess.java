@@ -84,11 +84,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         Output errors = new Output(host, "err", machine::printed);
         out = standard.print();
         err = errors.print();
-        files = new MachineFiles(
-                host,
-                SystemProperties.WORKING_DIRECTORY,
-                List.of(standard.handle(), standard.handle(), errors.handle()),
-                ClassPath::contains);
+        files = new MachineFiles(machine, host, List.of(standard.handle(), standard.handle(), errors.handle()));
         hashes = new IdentityHashes(host.draws("machine.hashes").nextLong());
         salt = Draws.of(machine.machines().world().seed(), "machine.salt").nextLong();
     }

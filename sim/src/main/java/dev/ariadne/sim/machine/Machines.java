@@ -10,7 +10,10 @@ import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 
@@ -34,6 +37,7 @@ public final class Machines {
 
     private final Relay relay;
 
+    private final Set<String> warnings = new LinkedHashSet<>();
     private boolean interleavesFields;
 
     public Machines(World world, Supervisor supervisor, SimNetwork network) {
@@ -102,6 +106,16 @@ public final class Machines {
             return SOURCES.computeIfAbsent(loader, any -> new HashMap<>())
                     .computeIfAbsent(interleavesFields, any -> new ProgramSource(loader, interleavesFields));
         }
+    }
+
+    /** Returns the warnings of this run, each once, in the order in which they first occurred. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Records something that the user should know but that does not fail the run. Warnings do not affect the run's hash. */
+    void warn(String warning) {
+        warnings.add(warning);
     }
 
     TestFiles files(int id) {

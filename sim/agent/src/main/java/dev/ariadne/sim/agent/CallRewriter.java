@@ -22,7 +22,7 @@ class CallRewriter extends MethodVisitor {
     private final Hierarchy hierarchy;
 
     CallRewriter(MethodVisitor next, Rules rules, Hierarchy hierarchy, String owner, String method) {
-        super(Opcodes.ASM9, next);
+        super(Opcodes.ASM9, new FieldRewriter(next, rules, owner, method));
         this.rules = rules;
         this.hierarchy = hierarchy;
         this.owner = owner;
@@ -90,34 +90,6 @@ class CallRewriter extends MethodVisitor {
 
     static String withReceiver(String type, String descriptor) {
         return "(L" + type + ";" + descriptor.substring(1);
-    }
-
-    @Override
-    public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-        boolean isOwned = rules.owned.contains(type + "." + name) && !method.startsWith("<clinit>");
-        if (isOwned && opcode == Opcodes.PUTSTATIC) {
-            super.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
-            own("write", "Ljava/lang/Object;", type + "." + name, descriptor);
-        }
-        super.visitFieldInsn(opcode, type, name, descriptor);
-        if (isOwned && opcode == Opcodes.GETSTATIC) {
-            boolean beginsNew = rules.renewed.contains(type + "." + name);
-            own(beginsNew ? "readNew" : "read", "", type + "." + name, descriptor);
-        }
-        if (opcode == Opcodes.GETSTATIC) {
-            Hook hook = rules.reads.get(type + "." + name);
-            if (hook != null && !method.startsWith("<clinit>")) {
-                rules.matched.add(type + "." + name);
-                call(hook, "(" + descriptor + ")" + descriptor);
-            }
-        }
-    }
-
-    private void own(String hook, String more, String field, String descriptor) {
-        rules.matched.add(field);
-        super.visitLdcInsn(field);
-        call(Rules.hook("StaticHooks." + hook), "(Ljava/lang/Object;" + more + "Ljava/lang/String;)Ljava/lang/Object;");
-        super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
     }
 
     @Override

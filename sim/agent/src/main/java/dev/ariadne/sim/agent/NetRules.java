@@ -187,23 +187,6 @@ final class NetRules {
     private static void http(Rules rules) {
         String client = "jdk/internal/net/http/HttpClientImpl";
         rules.read(client + ".ASYNC_POOL", "MachineHooks.asyncPool");
-        rules.renew(
-                client + ".CLIENT_IDS",
-                "sun/net/www/http/HttpClient.kac",
-                "sun/net/www/protocol/https/HttpsClient.kac",
-                "sun/net/www/http/KeepAliveStream.queue",
-                "sun/net/www/protocol/http/AuthCacheValue.cache",
-                "java/net/URL.handlers",
-                "java/net/ProxySelector.theProxySelector");
-        rules.own(
-                "sun/net/www/http/KeepAliveStream.cleanerThread",
-                "java/net/URL.factory",
-                "java/net/URLConnection.factory",
-                "java/net/Socket.factory",
-                "java/net/ServerSocket.factory",
-                "java/net/Authenticator.theAuthenticator",
-                "java/net/CookieHandler.cookieHandler",
-                "java/net/ResponseCache.theResponseCache");
         String register =
                 "java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)Ljava/lang/ref/Cleaner$Cleanable;";
         for (String type :
