@@ -5,6 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Ascii;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The names and addresses of all hosts of a run. Host 258 has the address 10.0.1.2, whether it has a name or not.
  */
 public final class HostNames {
+    /** The address at which every machine finds its name server. */
+    public static final String NAME_SERVER = "127.0.0.53";
+
     private static final int NETWORK = 10;
 
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
@@ -24,7 +30,19 @@ public final class HostNames {
         names.put(host, name);
     }
 
-    /** The address of a host, without a name. */
+    /** Returns the name and address of every named host, ordered by host number. {@code localhost} is not included. */
+    public Map<String, InetAddress> all() {
+        Map<String, InetAddress> all = new LinkedHashMap<>();
+        names.forEach((host, name) -> all.put(name, namedAddress(host)));
+        return Collections.unmodifiableMap(all);
+    }
+
+    /** Returns the address of a host. The address carries the host's name, if it has one, so using it causes no lookup. */
+    public InetAddress namedAddress(int host) {
+        return address(names.get(host), NETWORK, 0, host >> 8, host & 0xff);
+    }
+
+    /** Returns the address of a host, without a name. */
     public static InetAddress address(int host) {
         return address(null, NETWORK, 0, host >> 8, host & 0xff);
     }
