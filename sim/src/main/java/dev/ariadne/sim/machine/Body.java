@@ -8,6 +8,9 @@ import java.util.List;
 interface Body {
     void run(ProgramSpace space) throws Throwable;
 
+    /** Returns the main class and its arguments, as in the property {@code sun.java.command}. */
+    String command();
+
     /** The classes that it runs with. */
     ProgramSpace takeSpace(ProgramSource program);
 
@@ -27,6 +30,11 @@ interface Body {
             main.setAccessible(true);
             // A method handle leaves nothing on the stack, which reflection does in one way or another.
             MethodHandles.lookup().unreflect(main).invoke(arguments.toArray(String[]::new));
+        }
+
+        @Override
+        public String command() {
+            return arguments.isEmpty() ? className : className + " " + String.join(" ", arguments);
         }
 
         @Override
@@ -63,6 +71,11 @@ interface Body {
         @Override
         public void run(ProgramSpace classes) throws Exception {
             task.run();
+        }
+
+        @Override
+        public String command() {
+            return task.getClass().getNestHost().getName();
         }
 
         @Override

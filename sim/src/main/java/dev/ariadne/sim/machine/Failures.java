@@ -24,8 +24,8 @@ final class Failures {
         fail(new MachineFailure(machine + ", thread " + thread + ": " + thrown + cause, thrown));
     }
 
-    void refuse(String call) {
-        fail(new WayOutError(machine, call));
+    void refuse(String call, String remedy, ClassLoader classes) {
+        fail(new WayOutError(machine, call, remedy, classes));
     }
 
     void deadlock(String circle, List<SimThread> threads) {

@@ -4,6 +4,8 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.socket.HostNames;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,11 @@ public final class Machine {
     /** The name by which programs find it, beside its address. */
     public String name() {
         return name;
+    }
+
+    /** Returns the IPv4 address at which other machines reach this machine. */
+    public InetAddress address() {
+        return HostNames.address(id);
     }
 
     // What runs on it.

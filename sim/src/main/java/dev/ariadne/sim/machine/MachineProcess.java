@@ -49,6 +49,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final IdentityHashes hashes;
     private final long salt;
     private final MachineFiles files;
+    private final Map<String, String> environment;
     private Properties properties;
     private PrintStream out;
     private PrintStream err;
@@ -76,7 +77,8 @@ final class MachineProcess implements Booted, ThreadOwner {
         sockets = new Sockets(host, machine.machines().names());
         failures = new Failures(host, machine.name());
         group = new ThreadGroup(machine.name());
-        properties = SystemProperties.of(machine.properties());
+        properties = SystemProperties.of(body.command(), machine.properties());
+        environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
         for (String locale : List.of("defaultLocale", "defaultDisplayLocale", "defaultFormatLocale")) {
             statics.put("java/util/Locale." + locale, Locale.US);
         }
@@ -259,7 +261,22 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public void refuse(String call) {
-        failures.refuse(call);
+        refuse(call, WayOutError.USUAL_REMEDY);
+    }
+
+    @Override
+    public void refuse(String call, String remedy) {
+        failures.refuse(call, remedy, space);
+    }
+
+    @Override
+    public void warn(String warning) {
+        machine.machines().warn(machine.name() + ": " + warning);
+    }
+
+    @Override
+    public ClassLoader systemLoader() {
+        return space;
     }
 
     // What threads ask.
@@ -334,12 +351,12 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public void properties(@Nullable Properties replaced) {
-        properties = replaced == null ? SystemProperties.of(machine.properties()) : replaced;
+        properties = replaced == null ? SystemProperties.of(body.command(), machine.properties()) : replaced;
     }
 
     @Override
     public Map<String, String> environment() {
-        return Collections.unmodifiableMap(machine.environment());
+        return environment;
     }
 
     @Override

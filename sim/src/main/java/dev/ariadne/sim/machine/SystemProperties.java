@@ -3,51 +3,114 @@ package dev.ariadne.sim.machine;
 import com.google.common.collect.ImmutableMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 
-/** The system properties of a fresh process: the same ones everywhere, since programs walk through them. */
+/**
+ * The system properties and environment variables of a new process. Programs log them and branch on them, so they are the same on every
+ * host. Only the JDK's feature version and its directory come from the running JVM.
+ */
 final class SystemProperties {
     static final String WORKING_DIRECTORY = "/";
 
-    /** Told as the JVM has them, because they go with its version, or are needed to find its files. */
-    private static final String[] REAL = {
-        "java.home",
-        "java.specification.version",
-        "java.vm.specification.version",
-        "java.class.version",
-        "file.separator",
-        "path.separator",
-        "line.separator"
-    };
+    private static final String USER = "ariadne";
+    private static final String HOME = "/";
+    private static final String VENDOR = "Ariadne";
+    private static final String SPECIFICATION_VENDOR = "Oracle Corporation";
+    private static final int FEATURE = Runtime.version().feature();
 
-    /** In one order, since that of names with the same hash depends on who comes first. */
-    private static final ImmutableMap<String, String> SIMULATED = ImmutableMap.ofEntries(
-            Map.entry("java.vendor", "Ariadne"),
-            Map.entry("java.vm.name", "Ariadne"),
-            Map.entry("java.class.path", ""),
-            Map.entry("java.library.path", ""),
-            Map.entry("java.io.tmpdir", "/tmp"),
-            Map.entry("os.name", "Linux"),
-            Map.entry("os.arch", "amd64"),
-            Map.entry("os.version", "6.1"),
-            Map.entry("user.name", "ariadne"),
-            Map.entry("user.home", "/"),
-            Map.entry("user.dir", WORKING_DIRECTORY),
-            Map.entry("user.timezone", "UTC"),
-            Map.entry("user.language", "en"),
-            Map.entry("file.encoding", "UTF-8"),
-            Map.entry("native.encoding", "UTF-8"));
+    /** Later than every real update, so that libraries do not enable workarounds for bugs of early updates. */
+    private static final String VERSION = FEATURE + ".0.99";
+
+    /** The order is fixed because the iteration order of colliding keys depends on their insertion order. */
+    private static final ImmutableMap<String, String> STANDARD = standard();
 
     private SystemProperties() {}
 
-    /** @param more that the test has set */
-    static Properties of(Map<String, String> more) {
-        Properties all = new Properties();
-        for (String name : REAL) {
-            all.setProperty(name, String.valueOf(System.getProperty(name)));
+    private static ImmutableMap<String, String> standard() {
+        String javaHome = String.valueOf(System.getProperty("java.home"));
+        ImmutableMap.Builder<String, String> all = ImmutableMap.<String, String>builder()
+                .put("java.home", javaHome)
+                .put("java.version", VERSION)
+                .put("java.version.date", "2025-10-21")
+                .put("java.vendor", VENDOR)
+                .put("java.vendor.url", "https://openjdk.org/")
+                .put("java.vendor.url.bug", "https://bugs.openjdk.org/")
+                .put("java.runtime.name", "OpenJDK Runtime Environment")
+                .put("java.runtime.version", VERSION + "+1")
+                .put("java.specification.name", "Java Platform API Specification")
+                .put("java.specification.vendor", SPECIFICATION_VENDOR)
+                .put("java.specification.version", String.valueOf(FEATURE))
+                .put("java.vm.name", "OpenJDK 64-Bit Server VM")
+                .put("java.vm.vendor", VENDOR)
+                .put("java.vm.version", VERSION + "+1")
+                .put("java.vm.info", "mixed mode")
+                .put("java.vm.specification.name", "Java Virtual Machine Specification")
+                .put("java.vm.specification.vendor", SPECIFICATION_VENDOR)
+                .put("java.vm.specification.version", String.valueOf(FEATURE))
+                .put("java.class.version", (44 + FEATURE) + ".0")
+                .put("java.class.path", "")
+                .put("java.library.path", "/usr/java/packages/lib:/usr/lib64:/lib64:/lib:/usr/lib")
+                .put("java.io.tmpdir", "/tmp")
+                .put("jdk.debug", "release")
+                .put("os.name", "Linux")
+                .put("os.arch", "amd64")
+                .put("os.version", "6.1.0")
+                .put("file.separator", "/")
+                .put("path.separator", ":")
+                .put("line.separator", "\n")
+                .put("user.name", USER)
+                .put("user.home", HOME)
+                .put("user.dir", WORKING_DIRECTORY)
+                .put("user.timezone", "UTC")
+                .put("user.language", "en")
+                .put("user.country", "US")
+                .put("file.encoding", "UTF-8")
+                .put("native.encoding", "UTF-8")
+                .put("sun.jnu.encoding", "UTF-8")
+                .put("sun.arch.data.model", "64")
+                .put("sun.boot.library.path", javaHome + "/lib")
+                .put("sun.cpu.endian", "little")
+                .put("sun.io.unicode.encoding", "UnicodeLittle")
+                .put("sun.java.launcher", "SUN_STANDARD")
+                .put("sun.management.compiler", "HotSpot 64-Bit Tiered Compilers");
+        if (FEATURE >= 19) {
+            all.put("stdout.encoding", "UTF-8").put("stderr.encoding", "UTF-8");
         }
-        all.setProperty("java.version", all.getProperty("java.specification.version"));
-        SIMULATED.forEach(all::setProperty);
-        more.forEach(all::setProperty);
+        if (FEATURE >= 25) {
+            all.put("stdin.encoding", "UTF-8");
+        }
+        return all.buildOrThrow();
+    }
+
+    /**
+     * Returns the system properties of a new process.
+     *
+     * @param command the main class and its arguments
+     * @param overrides the properties that the test has set
+     */
+    static Properties of(String command, Map<String, String> overrides) {
+        Properties all = new Properties();
+        STANDARD.forEach(all::setProperty);
+        all.setProperty("sun.java.command", command);
+        overrides.forEach(all::setProperty);
+        return all;
+    }
+
+    /**
+     * Returns the environment of a new process.
+     *
+     * @param overrides the variables that the test has set
+     */
+    static Map<String, String> environment(String hostName, Map<String, String> overrides) {
+        Map<String, String> all = new TreeMap<>();
+        all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        all.put("HOME", HOME);
+        all.put("PWD", WORKING_DIRECTORY);
+        all.put("HOSTNAME", hostName);
+        all.put("USER", USER);
+        all.put("LOGNAME", USER);
+        all.put("LANG", "en_US.UTF-8");
+        all.putAll(overrides);
         return all;
     }
 }

@@ -1,24 +1,38 @@
 package dev.ariadne.sim.machine;
 
-/** A program has called something that would leave the simulation, and for which there is nothing in it. */
+import dev.ariadne.sim.thread.Stacks;
+import java.net.URL;
+
+/** Reports a call that is not simulated. The message names the call, the source line and library that made it, and a remedy. */
 public final class WayOutError extends Error {
     private static final long serialVersionUID = 1;
 
-    WayOutError(String machine, String call) {
-        super(machine + " calls " + told(call, new Throwable().getStackTrace())
-                + ", which would leave the simulation and has no counterpart in it");
+    static final String USUAL_REMEDY = "Configure the program so that it does not make this call, or replace the calling"
+            + " component in the test. The compatibility page of Ariadne lists what is not simulated.";
+
+    /** @param classes the loader of the program, used to find the library that made the call */
+    WayOutError(String machine, String call, String remedy, ClassLoader classes) {
+        super(machine + " calls " + describe(call, new Throwable().getStackTrace(), classes)
+                + ", which is not simulated. " + remedy);
     }
 
-    /** The call, behind the one of the program that led to it. */
-    private static String told(String call, StackTraceElement[] stack) {
+    /** Describes the call together with the JDK method through which the program reached it. */
+    private static String describe(String call, StackTraceElement[] stack, ClassLoader classes) {
         for (int i = 1; i < stack.length; i++) {
-            boolean isProgram =
-                    stack[i].getModuleName() == null && !stack[i].getClassName().startsWith("dev.ariadne.sim.");
-            if (isProgram && stack[i - 1].getModuleName() != null) {
-                String called = stack[i - 1].getClassName() + "." + stack[i - 1].getMethodName();
-                return called + " (" + call + ") at " + stack[i];
+            if (Stacks.isOfProgram(stack[i])) {
+                String entry = stack[i - 1].getClassName() + "." + stack[i - 1].getMethodName();
+                boolean isIndirect = stack[i - 1].getModuleName() != null && !call.startsWith(entry);
+                return (isIndirect ? entry + " (" + call + ")" : call) + " at " + stack[i] + library(stack[i], classes);
             }
         }
         return call;
+    }
+
+    /** Returns " in " and the name of the JAR file that contains the frame's class, or nothing if the class is not from a JAR file. */
+    private static String library(StackTraceElement frame, ClassLoader classes) {
+        URL url = classes.getResource(frame.getClassName().replace('.', '/') + ".class");
+        String location = url == null ? "" : url.toString();
+        int end = location.lastIndexOf("!/");
+        return end < 0 ? "" : " in " + location.substring(location.lastIndexOf('/', end) + 1, end);
     }
 }

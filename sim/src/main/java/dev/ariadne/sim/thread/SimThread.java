@@ -722,10 +722,36 @@ public final class SimThread extends Guest {
     @Override
     public Error refuse(String call) {
         checkAlive();
-        threads.owner.refuse(call);
+        simulate(() -> threads.owner.refuse(call));
         while (true) {
             waitFor(Long.MAX_VALUE, false);
         }
+    }
+
+    @Override
+    public Error refuse(String call, String remedy) {
+        checkAlive();
+        simulate(() -> threads.owner.refuse(call, remedy));
+        while (true) {
+            waitFor(Long.MAX_VALUE, false);
+        }
+    }
+
+    @Override
+    public void warn(String warning) {
+        if (!killed) {
+            simulate(() -> threads.owner.warn(warning));
+        }
+    }
+
+    @Override
+    public ClassLoader systemLoader() {
+        return threads.owner.systemLoader();
+    }
+
+    @Override
+    public Object process() {
+        return threads.process;
     }
 
     /** Lets calls of the disk run, and waits until they are over. */

@@ -32,6 +32,11 @@ public final class Stacks {
                 .toArray(StackTraceElement[]::new);
     }
 
+    /** Whether a frame belongs to the program or one of its libraries, as opposed to the JDK or the simulator. */
+    public static boolean isOfProgram(StackTraceElement frame) {
+        return frame.getModuleName() == null && !frame.getClassName().startsWith("dev.ariadne.sim.");
+    }
+
     /** The line of the program that a thread is at, or else that of the JDK. */
     public static String place(Thread thread) {
         StackTraceElement[] stack = of(thread);

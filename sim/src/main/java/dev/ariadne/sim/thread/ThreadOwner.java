@@ -51,6 +51,19 @@ public interface ThreadOwner {
     /** Ends the run with a sentence that names a call for which there is no simulated counterpart. */
     void refuse(String call);
 
+    /** See {@link Guest#refuse(String, String)}. */
+    default void refuse(String call, String remedy) {
+        refuse(call);
+    }
+
+    /** See {@link Guest#warn}. */
+    default void warn(String warning) {}
+
+    /** See {@link Guest#systemLoader}. */
+    default ClassLoader systemLoader() {
+        return ClassLoader.getSystemClassLoader();
+    }
+
     NetCalls net();
 
     FileCalls files();

@@ -32,6 +32,9 @@ public final class Threads {
 
     final Relay relay;
 
+    /** The identity token of the process. */
+    final Object process = new Object();
+
     private final Draws choice;
     private final Draws preemption;
 

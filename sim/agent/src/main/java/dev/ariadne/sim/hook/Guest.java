@@ -196,8 +196,25 @@ public abstract class Guest {
 
     public abstract boolean removeShutdownHook(Thread hook);
 
-    /** Ends the run with a sentence that names a call for which there is no simulated counterpart. Never returns. */
+    /** Fails the run because of a call that is not simulated, and suggests a general remedy. Never returns. */
     public abstract Error refuse(String call);
+
+    /**
+     * Fails the run because of a call that is not simulated. Never returns.
+     *
+     * @param call the call, with the file or other resource involved; the message adds the calling source line and its library
+     * @param remedy one or more full sentences that tell the user what to do
+     */
+    public abstract Error refuse(String call, String remedy);
+
+    /** Adds a warning, prefixed with the machine's name, to the run's report. Warnings do not affect the run's hash. */
+    public abstract void warn(String warning);
+
+    /** Returns the class loader of the program, which is the system class loader of the process. */
+    public abstract ClassLoader systemLoader();
+
+    /** Returns an object whose identity stands for the process. It references nothing, so keeping it does not retain the process. */
+    public abstract Object process();
 
     /** The machine's network. */
     public abstract NetCalls net();
