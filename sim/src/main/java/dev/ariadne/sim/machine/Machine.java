@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
-import dev.ariadne.sim.socket.HostNames;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +45,7 @@ public final class Machine {
 
     /** Returns the IPv4 address at which other machines reach this machine. */
     public InetAddress address() {
-        return HostNames.address(id);
+        return machines.names().namedAddress(id);
     }
 
     // What runs on it.
