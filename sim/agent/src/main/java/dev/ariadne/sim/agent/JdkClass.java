@@ -62,6 +62,7 @@ final class JdkClass extends ClassVisitor {
         /** Whether the body has nothing to do with the simulation; so have all static initialisers. */
         private final boolean isOutside;
 
+        private final @Nullable Hook outsideIf;
         private final Label from = new Label();
         private final Label to = new Label();
 
@@ -70,6 +71,7 @@ final class JdkClass extends ClassVisitor {
             this.isStatic = isStatic;
             this.descriptor = descriptor;
             after = rules.after.get(name + "." + method + descriptor);
+            outsideIf = rules.outsideIf.get(name + "." + method + descriptor);
             isOutside = method.equals("<clinit>") || rules.outside.contains(name + "." + method + descriptor);
         }
 
@@ -79,7 +81,8 @@ final class JdkClass extends ClassVisitor {
             if (isOutside) {
                 call(Rules.hook("Guest.beginOutside"), "()V");
             }
-            if (isOutside || after != null) {
+            outsideIf("beginIf");
+            if (hasExitCode()) {
                 super.visitLabel(from);
             }
             String key = owner + "." + method;
@@ -91,6 +94,18 @@ final class JdkClass extends ClassVisitor {
                 rules.matched.add(key);
                 callWithReceiver(before, shown(Type.getObjectType(owner)).getInternalName());
             }
+            Hook entry = rules.entries.get(key);
+            if (entry != null) {
+                rules.matched.add(key);
+                call(entry, Type.getMethodDescriptor(Type.VOID_TYPE, loadAll(!method.startsWith("<init>"))));
+            }
+            Hook firstArgument = rules.firstArguments.get(key);
+            if (firstArgument != null) {
+                rules.matched.add(key);
+                Type type = Type.getArgumentTypes(descriptor)[0];
+                callWithAll(firstArgument, type);
+                super.visitVarInsn(type.getOpcode(Opcodes.ISTORE), isStatic ? 0 : 1);
+            }
             Hook leftOut = rules.leftOut.get(key);
             if (leftOut != null) {
                 rules.matched.add(key);
@@ -100,6 +115,18 @@ final class JdkClass extends ClassVisitor {
             if (answer != null) {
                 rules.matched.add(key);
                 answer(answer);
+            }
+        }
+
+        private boolean hasExitCode() {
+            return isOutside || outsideIf != null || after != null;
+        }
+
+        private void outsideIf(String step) {
+            if (outsideIf != null) {
+                rules.matched.add(owner + "." + method);
+                callWithAll(outsideIf, Type.BOOLEAN_TYPE);
+                call(Rules.hook("Outside." + step), "(Z)V");
             }
         }
 
@@ -138,6 +165,7 @@ final class JdkClass extends ClassVisitor {
 
         /** What is done last, whether the method returns or throws. */
         private void leave() {
+            outsideIf("endIf");
             if (isOutside) {
                 call(Rules.hook("Guest.endOutside"), "()V");
             }
@@ -149,7 +177,7 @@ final class JdkClass extends ClassVisitor {
 
         @Override
         public void visitMaxs(int stack, int locals) {
-            if (isOutside || after != null) {
+            if (hasExitCode()) {
                 super.visitLabel(to);
                 super.visitTryCatchBlock(from, to, to, null);
                 Object[] given = given();
@@ -187,23 +215,47 @@ final class JdkClass extends ClassVisitor {
             goOnAt(otherwise);
         }
 
-        /** Calls a hook with all that the method was given. */
+        /** Calls a hook with the receiver and the arguments. */
         private void callWithAll(Hook hook, Type result) {
+            callAndCast(hook, result, loadAll(true));
+        }
+
+        /** Passes the result on the stack through the method's hook, if it has one. */
+        private void filterResult() {
+            Hook hook = rules.returns.get(owner + "." + method);
+            if (hook == null) {
+                return;
+            }
+            rules.matched.add(owner + "." + method);
+            Type result = Type.getReturnType(descriptor);
+            List<Type> types = new ArrayList<>(List.of(loadAll(true)));
+            if (result.getSort() != Type.VOID) {
+                types.add(0, shown(result));
+            }
+            callAndCast(hook, result, types.toArray(new Type[0]));
+        }
+
+        private void callAndCast(Hook hook, Type result, Type[] parameters) {
+            call(hook, Type.getMethodDescriptor(shown(result), parameters));
+            if (!shown(result).equals(result)) {
+                super.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+            }
+        }
+
+        /** Pushes the receiver and the arguments, and returns their types as hooks declare them. */
+        private Type[] loadAll(boolean withReceiver) {
             List<Type> types = new ArrayList<>();
-            int slot = 0;
-            if (!isStatic) {
-                super.visitVarInsn(Opcodes.ALOAD, slot++);
+            if (!isStatic && withReceiver) {
+                super.visitVarInsn(Opcodes.ALOAD, 0);
                 types.add(shown(Type.getObjectType(owner)));
             }
+            int slot = isStatic ? 0 : 1;
             for (Type argument : Type.getArgumentTypes(descriptor)) {
                 super.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
                 slot += argument.getSize();
                 types.add(shown(argument));
             }
-            call(hook, Type.getMethodDescriptor(shown(result), types.toArray(Type[]::new)));
-            if (!shown(result).equals(result)) {
-                super.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
-            }
+            return types.toArray(new Type[0]);
         }
 
         /** A type as hooks know it: what is internal to the JDK is an object to them. */
@@ -226,6 +278,7 @@ final class JdkClass extends ClassVisitor {
             } else if (opcode == Opcodes.MONITOREXIT) {
                 monitor("leave");
             } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                filterResult();
                 leave();
             }
             super.visitInsn(opcode);

@@ -46,6 +46,21 @@ final class Rules {
     /** Methods of the JDK that call a hook before they return, with their receiver. */
     final Map<String, Hook> after = new LinkedHashMap<>();
 
+    /** Methods of the JDK that first call a hook with their receiver and arguments. */
+    final Map<String, Hook> entries = new HashMap<>();
+
+    /** Methods of the JDK that pass their result, receiver and arguments to a hook and return what the hook returns. */
+    final Map<String, Hook> returns = new HashMap<>();
+
+    /** Methods of the JDK whose first argument is replaced by the result of a hook. */
+    final Map<String, Hook> firstArguments = new HashMap<>();
+
+    /** Methods of the JDK that run outside the simulation when a hook accepts their arguments. */
+    final Map<String, Hook> outsideIf = new HashMap<>();
+
+    /** Hooks for non-virtual calls of native methods that a program can override. */
+    final Map<String, Hook> superCalls = new LinkedHashMap<>();
+
     /** Calls whose result goes through a hook. */
     final Map<String, Hook> results = new HashMap<>();
 
@@ -118,6 +133,38 @@ final class Rules {
     void after(String method, String hook) {
         searchOwner(method);
         after.put(method, hook(hook));
+    }
+
+    /** The method first calls the hook with its receiver and arguments. A constructor passes only its arguments. */
+    void enter(String method, String hook) {
+        searchOwner(method);
+        entries.put(method, hook(hook));
+    }
+
+    /** The method returns the result of the hook, which receives the original result (if any), the receiver and the arguments. */
+    void returns(String method, String hook) {
+        searchOwner(method);
+        returns.put(method, hook(hook));
+    }
+
+    /** The method replaces its first argument with the result of the hook, which receives the receiver and the arguments. */
+    void replaceFirstArgument(String method, String hook) {
+        searchOwner(method);
+        firstArguments.put(method, hook(hook));
+    }
+
+    /** The method runs outside the simulation if the hook returns true. The hook is called on entry and on exit, and must not change its result. */
+    void outsideIf(String method, String hook) {
+        searchOwner(method);
+        outsideIf.put(method, hook(hook));
+    }
+
+    /**
+     * Replaces {@code super} calls of a native method. Program classes that inherit the method get a hidden override that calls the hook, so
+     * that calls through an interface reach it too.
+     */
+    void callSuper(String method, String hook) {
+        superCalls.put(method, hook(hook));
     }
 
     void result(String call, String hook) {
