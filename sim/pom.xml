@@ -15,6 +15,9 @@
 
   <properties>
     <module.name>dev.ariadne.sim</module.name>
+    <top.directory>${project.basedir}/..</top.directory>
+    <!-- Otherwise a second build would shade the jar that is already shaded. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
@@ -22,6 +25,12 @@
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim-agent</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <!-- The jar contains a relocated copy, so users do not inherit Guava. -->
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <!-- for the package junit alone; whoever has tests with JUnit has it -->
@@ -47,4 +56,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -16,10 +16,23 @@
 
   <properties>
     <module.name>dev.ariadne.sim.agent</module.name>
+    <top.directory>${project.basedir}/../..</top.directory>
+    <!-- Otherwise a second build would shade the jar that is already shaded. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
     <dependency>
+      <!-- The jar contains a relocated copy, so users do not inherit Guava. -->
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!--
+        The jar uses only its relocated copy of ASM. Users still inherit the plain library, because existing tests compile against it.
+        Declare it here and never in ariadne-sim: Maven prefers the nearest declaration, so a program's own version usually wins.
+      -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
@@ -53,6 +66,31 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate</id>
+            <configuration>
+              <artifactSet>
+                <includes combine.children="append">
+                  <include>org.ow2.asm:*</include>
+                </includes>
+              </artifactSet>
+              <filters combine.children="append">
+                <filter>
+                  <!-- Keeps all of ASM, because ariadne-sim shares this copy. -->
+                  <artifact>org.ow2.asm:*</artifact>
+                  <includes>
+                    <include>org/objectweb/asm/**</include>
+                  </includes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
