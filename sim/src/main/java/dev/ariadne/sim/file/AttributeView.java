@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record AttributeView(SimFiles files, String path, boolean follows, String name) implements PosixFileAttributeView {
     @Override
     public SimAttributes readAttributes() throws IOException {
-        return new SimAttributes(files.attributes(path, follows));
+        return files.attributes(path, follows);
     }
 
     @Override

@@ -14,7 +14,7 @@ final class FileLocks {
     /** @throws OverlappingFileLockException if the same program has locked some of it */
     FileLock lock(SimFileChannel channel, long position, long size, boolean shared) {
         for (Lock other : held) {
-            if (other.open().file.id() == channel.open.file.id() && other.overlaps(position, size)) {
+            if (other.open().file.key().equals(channel.open.file.key()) && other.overlaps(position, size)) {
                 throw new OverlappingFileLockException();
             }
         }

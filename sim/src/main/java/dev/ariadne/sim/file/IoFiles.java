@@ -107,6 +107,9 @@ public final class IoFiles {
 
     public boolean checkAccess(String path, int access) {
         Attributes attributes = attributes(path);
+        if ((access & 2) != 0 && files.isOutside(path)) {
+            return false;
+        }
         return attributes != null && ((access & EXECUTE) == 0 || Modes.isExecutable(attributes));
     }
 
@@ -122,7 +125,7 @@ public final class IoFiles {
 
     private @Nullable Attributes attributes(String path) {
         try {
-            return files.attributes(known(path), true);
+            return files.attributes(known(path), true).disk();
         } catch (IOException e) {
             return null;
         }
@@ -154,7 +157,7 @@ public final class IoFiles {
     /** The names in a directory, in ascending order. */
     public String @Nullable [] list(String path) {
         try {
-            return files.call(() -> files.tree().list(known(path))).toArray(String[]::new);
+            return files.list(known(path)).toArray(String[]::new);
         } catch (IOException e) {
             return null;
         }
@@ -213,6 +216,9 @@ public final class IoFiles {
 
     /** The path without links, as far as there is something. */
     public String canonicalize(String path) throws IOException {
+        if (files.isOutside(path)) {
+            return files.absolute(path).toString();
+        }
         return files.call(() -> canonical(files.absolute("").resolve(path)));
     }
 

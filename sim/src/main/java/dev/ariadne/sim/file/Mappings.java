@@ -24,7 +24,7 @@ final class Mappings {
     }
 
     /** Maps a range that the file has, inside a call of the disk. */
-    MappedByteBuffer map(OpenFile open, long position, int size, boolean writesBack) throws IOException {
+    MappedByteBuffer map(DiskContent open, long position, int size, boolean writesBack) throws IOException {
         writeBack(open.file.id());
         ByteBuffer memory = ByteBuffer.allocateDirect(size);
         DiskFile file = open.file.duplicate();

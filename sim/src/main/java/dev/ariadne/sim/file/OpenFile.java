@@ -1,6 +1,5 @@
 package dev.ariadne.sim.file;
 
-import dev.ariadne.sim.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,18 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenFile {
     final SimFiles files;
-    final DiskFile file;
+    final Content file;
     final String path;
     final OpenMode mode;
-
-    /** Where the next byte is read or written; of no meaning to writes that append. */
-    long position;
 
     private @Nullable SimFileChannel channel;
     private boolean closed;
 
-    OpenFile(SimFiles files, DiskFile file, String path, OpenMode mode) {
-        this.files = files;
+    OpenFile(Content file, String path, OpenMode mode) {
+        files = file.files;
         this.file = file;
         this.path = path;
         this.mode = mode;
@@ -61,7 +57,7 @@ public final class OpenFile {
 
     public long position() throws IOException {
         checkOpen();
-        return mode.appends() ? length() : position;
+        return mode.appends() ? length() : file.position();
     }
 
     public void seek(long newPosition) throws IOException {
@@ -69,22 +65,22 @@ public final class OpenFile {
             throw new IOException("Negative seek offset");
         }
         checkOpen();
-        position = newPosition;
+        file.position(newPosition);
     }
 
     /** Moves the position, beyond the end if need be, but not before the beginning. Returns by how much. */
     public long skip(long count) throws IOException {
         checkOpen();
-        if (position + count < 0) {
+        if (file.position() + count < 0) {
             throw new IOException("Invalid argument");
         }
-        position += count;
+        file.position(file.position() + count);
         return count;
     }
 
     /** How many bytes there are from the position on. */
     public int available() throws IOException {
-        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, length() - position));
+        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, length() - file.position()));
     }
 
     public long length() throws IOException {
@@ -95,16 +91,13 @@ public final class OpenFile {
         checkAllowed(mode.writable() && length >= 0, "Invalid argument");
         run(() -> {
             file.truncate(length);
-            position = Math.min(position, length);
+            file.position(Math.min(file.position(), length));
         });
     }
 
     /** What {@code FileDescriptor.sync} does. */
     public void sync() throws IOException {
-        run(() -> {
-            files.mappings.writeBack(file.id());
-            file.sync();
-        });
+        run(file::sync);
     }
 
     /** The channel of the file, the same one each time. */
@@ -125,8 +118,8 @@ public final class OpenFile {
                 known.close();
             }
             files.locks.releaseAll(this);
-            if (mode.writable() && files.mappings.has(file.id())) {
-                files.run(() -> files.mappings.writeBack(file.id()));
+            if (mode.writable() && file instanceof DiskContent disk && files.mappings.has(disk.file.id())) {
+                files.run(() -> files.mappings.writeBack(disk.file.id()));
             }
             file.close();
         }
@@ -135,17 +128,16 @@ public final class OpenFile {
     // Inside a call of the disk.
 
     int readNext(ByteBuffer into) throws IOException {
-        int count = file.read(position, into);
-        position += count;
+        int count = file.read(into);
         return count == 0 && into.hasRemaining() ? -1 : count;
     }
 
     int writeNext(ByteBuffer from) throws IOException {
         int before = from.position();
         if (mode.appends()) {
-            position = file.append(from);
+            file.append(from);
         } else {
-            position += file.write(position, from);
+            file.write(from);
         }
         if (mode.syncs()) {
             file.sync();
@@ -155,12 +147,14 @@ public final class OpenFile {
 
     private <T> T call(IoCall<T> call) throws IOException {
         checkOpen();
-        return files.call(call);
+        return file.call(call);
     }
 
     private void run(SimFiles.IoRun call) throws IOException {
-        checkOpen();
-        files.run(call);
+        call(() -> {
+            call.run();
+            return this;
+        });
     }
 
     private void checkOpen() throws IOException {

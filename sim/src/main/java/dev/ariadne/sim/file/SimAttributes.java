@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a disk knows of a file, as Java has it. Everything belongs to the superuser. */
-record SimAttributes(Attributes disk) implements PosixFileAttributes {
+/** The attributes of a file, in the types of {@code java.nio.file}. */
+record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements PosixFileAttributes {
+    static final int BLOCK_BYTES = 4096;
+
     private static final List<String> BASIC = List.of(
             "size",
             "creationTime",
@@ -78,7 +80,7 @@ record SimAttributes(Attributes disk) implements PosixFileAttributes {
 
     @Override
     public Object fileKey() {
-        return "(dev=1,ino=" + disk.id() + ")";
+        return new FileKey(files, volume.number(), disk.id());
     }
 
     @Override
@@ -146,7 +148,7 @@ record SimAttributes(Attributes disk) implements PosixFileAttributes {
             case "group" -> group();
             case "mode" -> type() | disk.stamps().permissions();
             case "ino" -> disk.id();
-            case "dev" -> 1L;
+            case "dev" -> volume.number();
             case "rdev" -> 0L;
             case "nlink" -> disk.links();
             case "uid", "gid" -> 0;

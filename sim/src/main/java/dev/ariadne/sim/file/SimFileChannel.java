@@ -166,14 +166,14 @@ final class SimFileChannel extends FileChannel {
     @Override
     public long position() throws IOException {
         checkOpen();
-        return open.mode.appends() ? size() : open.position;
+        return open.mode.appends() ? size() : open.file.position();
     }
 
     @Override
     public FileChannel position(long newPosition) throws IOException {
         checkOpen();
         checkArgument(newPosition >= 0, "Negative position");
-        open.position = newPosition;
+        open.file.position(newPosition);
         return this;
     }
 
@@ -191,7 +191,7 @@ final class SimFileChannel extends FileChannel {
             if (size < open.file.size()) {
                 open.file.truncate(size);
             }
-            open.position = Math.min(open.position, size);
+            open.file.position(Math.min(open.file.position(), size));
             return this;
         });
     }
@@ -199,7 +199,6 @@ final class SimFileChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         call(() -> {
-            open.files.mappings.writeBack(open.file.id());
             open.file.sync();
             return this;
         });
@@ -215,6 +214,9 @@ final class SimFileChannel extends FileChannel {
             checkWritable();
         }
         checkReadable();
+        if (!(open.file instanceof DiskContent disk)) {
+            return call(() -> open.file.realChannel().map(mode, position, size));
+        }
         MappedByteBuffer mapped = call(() -> {
             if (open.file.size() < position + size) {
                 if (!open.mode.writable()) {
@@ -222,7 +224,7 @@ final class SimFileChannel extends FileChannel {
                 }
                 open.file.truncate(position + size);
             }
-            return open.files.mappings.map(open, position, (int) size, mode == MapMode.READ_WRITE);
+            return open.files.mappings.map(disk, position, (int) size, mode == MapMode.READ_WRITE);
         });
         return mode == MapMode.READ_ONLY ? (MappedByteBuffer) mapped.asReadOnlyBuffer() : mapped;
     }
@@ -256,7 +258,7 @@ final class SimFileChannel extends FileChannel {
             if (!isOpen()) {
                 throw new ClosedChannelException(); // end says why
             }
-            T result = open.files.call(call);
+            T result = open.file.call(call);
             completed = true;
             return result;
         } finally {

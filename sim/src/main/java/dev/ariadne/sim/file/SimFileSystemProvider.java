@@ -108,9 +108,6 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
         OpenMode mode = OpenMode.of(options);
-        if (!mode.writable() && isOutside(path)) {
-            return real.newFileChannel(absolute(path), options, attributes);
-        }
         return files.open(text(path), mode, Modes.of(Modes.FILE, attributes)).channel();
     }
 
@@ -132,8 +129,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
-        if (isOutside(link)) {
-            return real.readSymbolicLink(absolute(link));
+        ExternalFile external = files.external(text(link));
+        if (external != null) {
+            return Path.of(external.readLink());
         }
         return Path.of(files.call(() -> files.tree().readLink(text(link))));
     }
@@ -150,10 +148,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
-        if (isOutside(path)) {
-            return real.newDirectoryStream(absolute(path), filter);
-        }
-        List<String> names = files.call(() -> files.tree().list(text(path)));
+        List<String> names = files.list(text(path));
         return new NameStream(names.stream().map(path::resolve).toList(), filter);
     }
 
@@ -179,11 +174,11 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (List.of(options).contains(StandardCopyOption.REPLACE_EXISTING)) {
             deleteIfExists(target);
         }
-        if (real.readAttributes(absolute(source), BasicFileAttributes.class).isDirectory()) {
+        if (files.attributes(text(source), true).isDirectory()) {
             createDirectory(target);
             return;
         }
-        try (InputStream from = real.newInputStream(absolute(source));
+        try (InputStream from = newInputStream(source);
                 OutputStream to = newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
             ByteStreams.copy(from, to); // and not to the size that the JDK asks for, which is 0 for what lies in /proc
         }
@@ -203,11 +198,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (path.getFileSystem() != other.getFileSystem()) {
             return false;
         }
-        if (isOutside(path) || isOutside(other)) {
-            return isOutside(path) && isOutside(other) && real.isSameFile(absolute(path), absolute(other));
-        }
-        return files.attributes(text(path), true).id()
-                == files.attributes(text(other), true).id();
+        return files.attributes(text(path), true).fileKey().equals(files.attributes(text(other), true).fileKey());
     }
 
     @Override
@@ -218,21 +209,15 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
-        if (isOutside(path)) {
-            return real.getFileStore(absolute(path));
-        }
         files.attributes(text(path), true);
         return new Store(files);
     }
 
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        if (isOutside(path)) {
-            if (List.of(modes).contains(AccessMode.WRITE)) {
-                throw new AccessDeniedException(path.toString());
-            }
-            real.checkAccess(absolute(path), modes);
-        } else if (!Modes.isExecutable(files.attributes(text(path), true))
+        if (isOutside(path) && List.of(modes).contains(AccessMode.WRITE)) {
+            throw new AccessDeniedException(path.toString());
+        } else if (!Modes.isExecutable(files.attributes(text(path), true).disk())
                 && List.of(modes).contains(AccessMode.EXECUTE)) {
             throw new AccessDeniedException(path.toString());
         }
@@ -243,9 +228,6 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public <V extends FileAttributeView> @Nullable V getFileAttributeView(
             Path path, Class<V> type, LinkOption... options) {
-        if (isOutside(path)) {
-            return real.getFileAttributeView(absolute(path), type, options);
-        }
         String name = type == BasicFileAttributeView.class
                 ? "basic"
                 : type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
@@ -255,9 +237,6 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
             throws IOException {
-        if (isOutside(path)) {
-            return real.readAttributes(absolute(path), type, options);
-        }
         if (type != BasicFileAttributes.class && type != PosixFileAttributes.class) {
             throw new UnsupportedOperationException(type + " not supported");
         }
@@ -266,9 +245,6 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options) throws IOException {
-        if (isOutside(path)) {
-            return real.readAttributes(absolute(path), attributes, options);
-        }
         return view(path, "posix", options).readAttributes().named(attributes);
     }
 
@@ -291,10 +267,6 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     private boolean isOutside(Path path) {
         return files.isOutside(path.toString());
-    }
-
-    private Path absolute(Path path) {
-        return files.absolute(path.toString());
     }
 
     private void checkInside(Path... paths) throws AccessDeniedException {

@@ -1,5 +1,11 @@
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.disk.Attributes.Stamps;
+import java.nio.file.InvalidPathException;
+import java.nio.channels.FileChannel;
+import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.DiskFile;
@@ -24,6 +30,14 @@ public final class SimFiles {
     /** Where temporary files go. */
     public static final String TEMPORARY = "/tmp";
 
+    /** The modification time of all files that are not on the disk: one day before a run begins. */
+    public static final long INSTALLED_MILLIS = 1_767_139_200_000L;
+
+    final ProcessServices services;
+
+    /** Inode numbers of the files that are not on the disk, by path, assigned in order of first use. */
+    private final Map<String, Long> inodes = new TreeMap<>();
+
     private final DiskAccess access;
     private final FileTree tree;
     private final Path workingDirectory;
@@ -43,6 +57,13 @@ public final class SimFiles {
      */
     public SimFiles(
             SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside) {
+        this(disk, access, workingDirectory, names, readableOutside, ProcessServices.NONE);
+    }
+
+    /** Creates the files of a simulated process. */
+    public SimFiles(
+            SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside, ProcessServices services) {
+        this.services = services;
         this.access = access;
         this.workingDirectory = Path.of(workingDirectory);
         this.names = names;
@@ -76,7 +97,34 @@ public final class SimFiles {
 
     /** Whether a path is real and may be read, but not written. */
     public boolean isOutside(String path) {
-        return readableOutside.test(absolute(path));
+        try {
+            return readableOutside.test(absolute(path));
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    /** Returns the file at a path if it is not on the disk. */
+    @Nullable
+    ExternalFile external(String path) {
+        return isOutside(path) ? new RealFile(this, path, absolute(path)) : null;
+    }
+
+    SimAttributes externalAttributes(Volume volume, String path, Kind kind, long size, int permissions) {
+        long inode = inodes.computeIfAbsent(path, any -> inodes.size() + 1L);
+        Stamps stamps = new Stamps(INSTALLED_MILLIS, INSTALLED_MILLIS, INSTALLED_MILLIS, permissions);
+        return new SimAttributes(this, volume, new Attributes(kind, inode, size, 1, stamps));
+    }
+
+    /** Wraps the channel of a stream on a real file, so that it can be used together with simulated channels. */
+    public FileChannel adopt(FileChannel real, String path) {
+        return new OpenFile(new RealContent(this, path, real, false), path, OpenMode.READ).channel();
+    }
+
+    /** Returns the names in a directory, in ascending order. */
+    List<String> list(String path) throws IOException {
+        ExternalFile external = external(path);
+        return external != null ? external.list() : call(() -> tree.list(path));
     }
 
     Path absolute(String path) {
@@ -136,6 +184,10 @@ public final class SimFiles {
         if (mode.writable()) {
             checkInside(path);
         }
+        ExternalFile external = external(path);
+        if (external != null) {
+            return new OpenFile(external.open(), path, mode);
+        }
         return call(() -> {
             DiskFile file = tree.open(path, permissions, mode.opening().toArray(Opening[]::new));
             if (file.isDirectory() && mode.writable()) {
@@ -144,12 +196,15 @@ public final class SimFiles {
             if (mode.deletes() && tree.attributes(path, false).kind() != Kind.DIRECTORY) {
                 tree.delete(path);
             }
-            return new OpenFile(this, file, path, mode);
+            return new OpenFile(new DiskContent(this, file), path, mode);
         });
     }
 
-    Attributes attributes(String path, boolean follows) throws IOException {
-        return call(() -> tree.attributes(path, follows));
+    SimAttributes attributes(String path, boolean follows) throws IOException {
+        ExternalFile external = external(path);
+        return external != null
+                ? external.attributes()
+                : new SimAttributes(this, Volume.DISK, call(() -> tree.attributes(path, follows)));
     }
 
     // Temporary files, whose names the JDK would draw from the operating system.

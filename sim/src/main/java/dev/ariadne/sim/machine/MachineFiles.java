@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import java.nio.channels.FileChannel;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
 import dev.ariadne.sim.file.OpenFile;
@@ -44,7 +45,7 @@ final class MachineFiles extends FileCalls {
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
         files = new SimFiles(
-                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains);
+                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices());
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (FileHandle stream : standard) {
@@ -81,6 +82,11 @@ final class MachineFiles extends FileCalls {
     @Override
     public @Nullable FileHandle handle(int number) {
         return number < STANDARD || number >= FIRST ? open.get(number) : null;
+    }
+
+    @Override
+    public FileChannel adopt(FileChannel real, String path) {
+        return files.adopt(real, path);
     }
 
     @Override
@@ -206,5 +212,10 @@ final class MachineFiles extends FileCalls {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public long installedMillis() {
+        return SimFiles.INSTALLED_MILLIS;
     }
 }

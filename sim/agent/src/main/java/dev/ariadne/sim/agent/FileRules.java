@@ -14,6 +14,7 @@ final class FileRules {
         random(rules);
         file(rules);
         paths(rules);
+        runtimeImage(rules);
     }
 
     private static void streams(Rules rules) {
@@ -21,6 +22,8 @@ final class FileRules {
         rules.leaveOut(OUTPUT + "open(Ljava/lang/String;Z)V", "StreamHooks.open");
         rules.leaveOut("java/io/FileDescriptor.close()V", "StreamHooks.close");
         rules.leaveOut("java/io/FileCleanable.register(" + DESCRIPTOR + ")V", "StreamHooks.needsNoCleaner");
+        rules.answer(INPUT + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
+        rules.answer(RANDOM + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
         rules.call("java/io/FileDescriptor.sync()V", "StreamHooks.sync");
         for (String method : new String[] {
             "read()I",
@@ -30,8 +33,7 @@ final class FileRules {
             "position()J",
             "skip(J)J",
             "available()I",
-            "isRegularFile()Z",
-            "getChannel()Ljava/nio/channels/FileChannel;"
+            "isRegularFile()Z"
         }) {
             stream(rules, INPUT, method);
         }
@@ -53,8 +55,7 @@ final class FileRules {
             "write([BII)V",
             "writeBytes(Ljava/lang/String;)V",
             "writeChars(Ljava/lang/String;)V",
-            "seek(J)V",
-            "getChannel()Ljava/nio/channels/FileChannel;"
+            "seek(J)V"
         }) {
             stream(rules, RANDOM, method);
         }
@@ -123,5 +124,20 @@ final class FileRules {
         rules.answer(path + ".toRealPath([Ljava/nio/file/LinkOption;)Ljava/nio/file/Path;", "FileHooks.toRealPath");
         rules.before("java/nio/MappedByteBuffer.force()Ljava/nio/MappedByteBuffer;", "FileHooks.force");
         rules.before("java/nio/MappedByteBuffer.force(II)Ljava/nio/MappedByteBuffer;", "FileHooks.force");
+    }
+
+    /** The {@code jrt} file system has caches for the whole JVM, and reports the real time of the JDK's image. */
+    private static void runtimeImage(Rules rules) {
+        String jrt = "jdk/internal/jrtfs/";
+        String node = "Ljdk/internal/jimage/ImageReader$Node;";
+        rules.outside(
+                jrt + "JrtFileSystemProvider.getTheFileSystem()Ljava/nio/file/FileSystem;",
+                jrt + "SystemImage.open()L" + jrt + "SystemImage;",
+                jrt + "JrtFileSystem.checkNode(L" + jrt + "JrtPath;)" + node,
+                jrt + "JrtFileSystem.getFileContent(L" + jrt + "JrtPath;)[B",
+                jrt + "JrtFileSystem.cleanup()V");
+        for (String time : new String[] {"creationTime", "lastAccessTime", "lastModifiedTime"}) {
+            rules.answer(jrt + "JrtFileAttributes." + time + "()Ljava/nio/file/attribute/FileTime;", "FileHooks.installationTime");
+        }
     }
 }

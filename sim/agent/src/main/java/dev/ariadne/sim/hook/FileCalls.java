@@ -1,5 +1,6 @@
 package dev.ariadne.sim.hook;
 
+import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -25,6 +26,9 @@ public abstract class FileCalls {
 
     /** The file that has a number, or the standard stream; null if it is no file of the machine. */
     public abstract @Nullable FileHandle handle(int number);
+
+    /** Wraps the channel of a stream on a real file, so that it can be used together with simulated channels. */
+    public abstract FileChannel adopt(FileChannel real, String path);
 
     public abstract void close(int number) throws IOException;
 
@@ -70,4 +74,7 @@ public abstract class FileCalls {
     public abstract Path real(Path path, LinkOption... options) throws IOException;
 
     public abstract void forced(MappedByteBuffer buffer);
+
+    /** Returns the modification time of the files of the JDK and the class path. */
+    public abstract long installedMillis();
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.hook;
 
+import java.nio.file.attribute.FileTime;
 import java.io.File;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
@@ -28,10 +29,9 @@ public final class FileHooks {
         return guest.files();
     }
 
-    /** Whether a file is on the disk of a machine, or would be. */
+    /** Returns whether the machine answers for a file. The JDK rejects a path with a NUL character without calling the operating system. */
     public static boolean isOurs(File file) {
-        Guest guest = Guest.current();
-        return guest != null && !guest.files().isOutside(file.getPath());
+        return Guest.isHere() && file.getPath().indexOf(0) < 0;
     }
 
     // Looking.
@@ -159,6 +159,10 @@ public final class FileHooks {
 
     public static Path toRealPath(Object path, LinkOption[] options) throws IOException {
         return files().real((Path) path, options);
+    }
+
+    public static FileTime installationTime(Object attributes) {
+        return FileTime.fromMillis(files().installedMillis());
     }
 
     /** After a buffer was forced, which does nothing by itself unless it is mapped for real. */

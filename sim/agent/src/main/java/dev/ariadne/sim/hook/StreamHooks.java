@@ -162,7 +162,24 @@ public final class StreamHooks {
     }
 
     public static FileChannel getChannel(FileInputStream stream) {
-        return required(stream).channel();
+        return isOurs(stream) ? required(stream).channel() : adopt(stream, FileInputStream.class);
+    }
+
+    /** Returns the simulated channel of a stream on a real file. It replaces the JDK's channel, so the stream closes it. */
+    private static FileChannel adopt(Object stream, Class<?> type) {
+        Guest guest = Descriptors.enter();
+        try {
+            FileChannel channel =
+                    stream instanceof FileInputStream input ? input.getChannel() : ((RandomAccessFile) stream).getChannel();
+            if (channel.isOpen() && channel.getClass().getClassLoader() == null) {
+                Object path = Guest.UNSAFE.getReference(stream, Guest.UNSAFE.objectFieldOffset(type, "path"));
+                channel = guest.files().adopt(channel, String.valueOf(path));
+                Guest.UNSAFE.putReferenceVolatile(stream, Guest.UNSAFE.objectFieldOffset(type, "channel"), channel);
+            }
+            return channel;
+        } finally {
+            guest.inside = false;
+        }
     }
 
     // Writing.
@@ -235,7 +252,7 @@ public final class StreamHooks {
     }
 
     public static FileChannel getChannel(RandomAccessFile file) {
-        return required(file).channel();
+        return isOurs(file) ? required(file).channel() : adopt(file, RandomAccessFile.class);
     }
 
     // Native methods, in the place of which these are called.

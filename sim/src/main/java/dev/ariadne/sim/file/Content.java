@@ -1,0 +1,90 @@
+package dev.ariadne.sim.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+
+/**
+ * The bytes and the position behind an {@link OpenFile}. Callers read, write and sync inside {@link #call}. The defaults describe a
+ * read-only file.
+ */
+abstract class Content {
+    final SimFiles files;
+
+    private long position;
+
+    Content(SimFiles files) {
+        this.files = files;
+    }
+
+    /** Identifies the file. Two open files with equal keys share their locks. */
+    abstract Object key();
+
+    /** Runs operations on this content, and returns when they have finished. */
+    <T> T call(IoCall<T> call) throws IOException {
+        return files.services.outside(call);
+    }
+
+    boolean isDirectory() {
+        return false;
+    }
+
+    /** Returns false for devices and pipes, whose size says nothing about how much can be read. */
+    boolean isRegular() {
+        return true;
+    }
+
+    long position() throws IOException {
+        return position;
+    }
+
+    void position(long next) throws IOException {
+        position = next;
+    }
+
+    /** Advances the position after a read or a write. */
+    void advance(int count) throws IOException {
+        position(position() + count);
+    }
+
+    abstract long size() throws IOException;
+
+    /** Returns the number of bytes read, which is zero at the end of the file. */
+    abstract int read(long from, ByteBuffer into) throws IOException;
+
+    /** Reads at the position and advances it. */
+    int read(ByteBuffer into) throws IOException {
+        int count = read(position(), into);
+        advance(count);
+        return count;
+    }
+
+    int write(long at, ByteBuffer from) throws IOException {
+        throw new IOException("Bad file descriptor");
+    }
+
+    /** Writes at the position and advances it. */
+    int write(ByteBuffer from) throws IOException {
+        int count = write(position(), from);
+        advance(count);
+        return count;
+    }
+
+    /** Writes at the end of the file, and moves the position there. */
+    void append(ByteBuffer from) throws IOException {
+        write(from);
+    }
+
+    void truncate(long size) throws IOException {
+        throw new IOException("Invalid argument");
+    }
+
+    void sync() throws IOException {}
+
+    /** Returns the real channel that has the bytes of this file, if the file is real. */
+    FileChannel realChannel() throws IOException {
+        throw new IOException("No such device");
+    }
+
+    void close() throws IOException {}
+}

@@ -1,0 +1,66 @@
+package dev.ariadne.sim.file;
+
+import dev.ariadne.sim.disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** The content of a file on the simulated disk. */
+final class DiskContent extends Content {
+    final DiskFile file;
+
+    DiskContent(SimFiles files, DiskFile file) {
+        super(files);
+        this.file = file;
+    }
+
+    @Override
+    Object key() {
+        return file.id();
+    }
+
+    @Override
+    <T> T call(IoCall<T> call) throws IOException {
+        return files.call(call);
+    }
+
+    @Override
+    boolean isDirectory() {
+        return file.isDirectory();
+    }
+
+    @Override
+    long size() throws IOException {
+        return file.size();
+    }
+
+    @Override
+    int read(long from, ByteBuffer into) throws IOException {
+        return file.read(from, into);
+    }
+
+    @Override
+    int write(long at, ByteBuffer from) throws IOException {
+        return file.write(at, from);
+    }
+
+    @Override
+    void append(ByteBuffer from) throws IOException {
+        position(file.append(from));
+    }
+
+    @Override
+    void truncate(long size) throws IOException {
+        file.truncate(size);
+    }
+
+    @Override
+    void sync() throws IOException {
+        files.mappings.writeBack(file.id());
+        file.sync();
+    }
+
+    @Override
+    void close() {
+        file.close();
+    }
+}
