@@ -6,16 +6,33 @@ final class GarbageRules {
 
     static void add(Rules rules) {
         rules.call("java/lang/Runtime.gc()V", "GarbageHooks.gc");
-        rules.callWithin(
-                "java/util/Timer.<init>(Ljava/lang/String;Z)V",
-                "java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)Ljava/lang/ref/Cleaner$Cleanable;",
-                "GarbageHooks.register");
+        rules.answer("java/lang/Runtime.runFinalization()V", "GarbageHooks.runFinalization");
+        rules.call("java/lang/Runtime.freeMemory()J", "GarbageHooks.freeMemory");
+        rules.call("java/lang/Runtime.totalMemory()J", "GarbageHooks.totalMemory");
+        rules.call("java/lang/Runtime.maxMemory()J", "GarbageHooks.maxMemory");
+
+        String reference = "java/lang/ref/Reference.";
+        rules.returns(reference + "<init>(Ljava/lang/Object;Ljava/lang/ref/ReferenceQueue;)V", "GarbageHooks.created");
+        rules.answer(reference + "enqueue()Z", "GarbageHooks.enqueue");
         String queue = "java/lang/ref/ReferenceQueue.";
+        rules.returns(queue + "<init>()V", "GarbageHooks.created");
         rules.answer(queue + "poll()Ljava/lang/ref/Reference;", "GarbageHooks.poll");
         rules.answer(queue + "remove()Ljava/lang/ref/Reference;", "GarbageHooks.remove");
         rules.answer(queue + "remove(J)Ljava/lang/ref/Reference;", "GarbageHooks.remove");
-        rules.call("java/lang/Runtime.freeMemory()J", "MachineHooks.freeMemory");
-        rules.call("java/lang/Runtime.totalMemory()J", "MachineHooks.totalMemory");
-        rules.call("java/lang/Runtime.maxMemory()J", "MachineHooks.maxMemory");
+
+        rules.leaveOut("java/lang/ref/Finalizer.register(Ljava/lang/Object;)V", "GarbageHooks.takesFinalizer");
+        rules.answer(
+                "java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)Ljava/lang/ref/Cleaner$Cleanable;",
+                "GarbageHooks.isForeign",
+                "GarbageHooks.register");
+        String cleaner = "jdk/internal/ref/CleanerImpl";
+        rules.before(
+                cleaner + ".start(Ljava/lang/ref/Cleaner;Ljava/util/concurrent/ThreadFactory;)V",
+                "GarbageHooks.startsCleaner");
+        rules.search(cleaner + "$InnocuousThreadFactory");
+        rules.callWithin(
+                cleaner + "$InnocuousThreadFactory",
+                "java/util/concurrent/atomic/AtomicInteger.getAndIncrement()I",
+                "GarbageHooks.cleanerNumber");
     }
 }
