@@ -40,9 +40,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- The package junit runs each seed through the launcher, which build tools and IDEs provide. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <!-- what programs on machines log with -->
