@@ -70,26 +70,29 @@ abstract class Change {
 
     /** New contents of a range, or a new length, or both. */
     static final class OfFile extends Change {
-        final int offset;
-        final int length;
+        final long offset;
+        final long length;
 
         /** The new contents; null stands for zeros. */
         final byte @Nullable [] bytes;
 
-        final int sizeBefore;
-        final int sizeAfter;
+        final long sizeBefore;
+        final long sizeAfter;
 
         /** Whether it says something about the length. A write that ends at the end of the file does, even without moving it. */
         final boolean setsSize;
 
+        /** Whether it holds stores to a mapping, which are in the page cache before the disk learns of them. */
+        boolean isStore;
+
         OfFile(
                 long start,
                 long end,
-                int offset,
-                int length,
+                long offset,
+                long length,
                 byte @Nullable [] bytes,
-                int sizeBefore,
-                int sizeAfter,
+                long sizeBefore,
+                long sizeAfter,
                 boolean setsSize) {
             super(start, end);
             this.offset = offset;
@@ -101,12 +104,14 @@ abstract class Change {
         }
 
         OfFile copy() {
-            return sameFate(new OfFile(start, end, offset, length, bytes, sizeBefore, sizeAfter, setsSize));
+            OfFile copy = sameFate(new OfFile(start, end, offset, length, bytes, sizeBefore, sizeAfter, setsSize));
+            copy.isStore = isStore;
+            return copy;
         }
 
         /** The part from {@code from} to {@code to}, without a word on the length. */
-        OfFile piece(int from, int to) {
-            byte[] part = bytes == null ? null : Arrays.copyOfRange(bytes, from - offset, to - offset);
+        OfFile piece(long from, long to) {
+            byte[] part = bytes == null ? null : Arrays.copyOfRange(bytes, (int) (from - offset), (int) (to - offset));
             return sameFate(new OfFile(start, end, from, to - from, part, sizeAfter, sizeAfter, false));
         }
 
@@ -115,16 +120,16 @@ abstract class Change {
             return sameFate(new OfFile(start, end, offset, 0, null, sizeBefore, sizeAfter, true));
         }
 
-        boolean covers(int position) {
+        boolean covers(long position) {
             return position >= offset && position < offset + length;
         }
 
-        int firstSector() {
+        long firstSector() {
             return offset / SimFile.SECTOR;
         }
 
         /** The sector after the last one touched. */
-        int sectorLimit() {
+        long sectorLimit() {
             return length == 0 ? firstSector() : (offset + length - 1) / SimFile.SECTOR + 1;
         }
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.disk;
 
+import java.util.function.LongConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +9,12 @@ import java.util.TreeMap;
 /** Which bytes of a file the medium has lost, what they were, and what of it running code has not seen yet. */
 final class DamageLedger {
     /** What the medium should have, by position; only of what is certain. */
-    private final TreeMap<Integer, Byte> truth = new TreeMap<>();
+    private final TreeMap<Long, Byte> truth = new TreeMap<>();
 
     /** In order of time. */
     private final List<Unseen> unseen = new ArrayList<>();
 
-    private record Unseen(long time, int position, byte becomes) {}
+    private record Unseen(long time, long position, byte becomes) {}
 
     DamageLedger copy() {
         DamageLedger copy = new DamageLedger();
@@ -27,7 +28,7 @@ final class DamageLedger {
     }
 
     /** A byte of the medium changes at a time. */
-    void damaged(long time, int position, byte is, byte becomes) {
+    void damaged(long time, long position, byte is, byte becomes) {
         Byte known = truth.get(position);
         byte was = known != null ? known : is;
         if (becomes == was) {
@@ -39,7 +40,7 @@ final class DamageLedger {
     }
 
     /** A range of the medium is written anew. */
-    void overwritten(int from, int to) {
+    void overwritten(long from, long to) {
         if (!truth.isEmpty() || !unseen.isEmpty()) {
             truth.subMap(from, to).clear();
             unseen.removeIf(change -> change.position >= from && change.position < to);
@@ -47,17 +48,18 @@ final class DamageLedger {
     }
 
     /** The file has shrunk to a size. */
-    void cut(int size) {
-        overwritten(size, Integer.MAX_VALUE);
+    void cut(long size) {
+        overwritten(size, Long.MAX_VALUE);
     }
 
     /** Shows what has changed by a time, and is not covered by something newer. Returns when the first change is that remains unseen. */
-    long show(long time, SparseBytes visible, int size, List<Change.OfFile> changes) {
+    long show(long time, SparseBytes visible, long size, List<Change.OfFile> changes, LongConsumer shown) {
         while (!unseen.isEmpty() && unseen.get(0).time <= time) {
             Unseen first = unseen.remove(0);
             boolean isCovered = changes.stream().anyMatch(change -> change.covers(first.position));
             if (!isCovered && first.position < size) {
                 visible.put(first.position, first.becomes);
+                shown.accept(first.position);
             }
         }
         return unseen.isEmpty() ? Long.MAX_VALUE : unseen.get(0).time;
@@ -70,9 +72,9 @@ final class DamageLedger {
 
     /** Adds the ranges that are damaged. */
     void describe(String file, List<Damage> all) {
-        int from = -1;
-        int to = -1;
-        for (Map.Entry<Integer, Byte> entry : truth.entrySet()) {
+        long from = -1;
+        long to = -1;
+        for (Map.Entry<Long, Byte> entry : truth.entrySet()) {
             if (entry.getKey() != to) {
                 if (from >= 0) {
                     all.add(new Damage(file, from, to));

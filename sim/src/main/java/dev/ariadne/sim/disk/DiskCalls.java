@@ -25,6 +25,8 @@ final class DiskCalls {
     final DiskClock clock;
     final DirectoryTree names;
 
+    final Watches watches = new Watches();
+
     private DiskRules rules = DiskRules.BARE;
 
     /** Tells the time of day in milliseconds; null where nobody asks when a file was changed. */
@@ -98,6 +100,7 @@ final class DiskCalls {
     /** Files opened before are no longer usable. */
     void nextIncarnation() {
         incarnation++;
+        watches.clear();
     }
 
     void checkIncarnation(int opened, String name) {
@@ -126,13 +129,20 @@ final class DiskCalls {
     long used() {
         TreeMap<Long, SimFile> files = new TreeMap<>(); // some may have several names
         names.byPath(false).values().forEach(file -> files.put(file.id, file));
-        return files.values().stream().mapToLong(SimFile::size).sum();
+        return files.values().stream().mapToLong(SimFile::allocated).sum();
     }
 
     /** A call has changed the contents of a file, and was over at a time. */
     void changed(SimFile file, long end) {
         unsettled.put(file.id, file);
         touch(file, end);
+    }
+
+    /** Collects the stores to the mapped pages of a range. It takes no time. */
+    void collect(SimFile file, long from, long to) {
+        if (file.collect(from, to, clock.earliest())) {
+            changed(file, clock.earliest());
+        }
     }
 
     /** A call has changed a file or a directory, and was over at a time. */
@@ -146,10 +156,8 @@ final class DiskCalls {
     /** A new node has all its times from the call that makes it. */
     void created(Node node, long end, int permissions) {
         LongSupplier clockOnTheWall = timeOfDay;
-        if (clockOnTheWall != null) {
-            long millis = clockOnTheWall.getAsLong();
-            node.stamp(world.now(), end, new Stamps(millis, millis, millis, permissions));
-        }
+        long millis = clockOnTheWall == null ? 0 : clockOnTheWall.getAsLong();
+        node.stamp(world.now(), end, new Stamps(millis, millis, millis, permissions));
     }
 
     // Syncs.

@@ -165,6 +165,11 @@ final class DiskClock {
         return new DiskFullException(name);
     }
 
+    /** Returns the earliest time that a new change may have. */
+    long earliest() {
+        return Math.max(lastEnd, world.now());
+    }
+
     /** Reads, writes and syncs so far that took time. */
     long completions() {
         return completions;

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,9 +13,11 @@ public final class DiskFile implements Closeable {
     private final Node node;
     private final String name;
     private final int incarnation;
+    private final long bytesMax;
     private boolean closed;
 
-    DiskFile(DiskCalls calls, Transfers transfers, Node node, String name) {
+    DiskFile(DiskCalls calls, Transfers transfers, Node node, String name, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.calls = calls;
         this.transfers = transfers;
         this.node = node;
@@ -51,6 +55,7 @@ public final class DiskFile implements Closeable {
      * @throws DiskFullException if there is no room for any
      */
     public int write(long position, ByteBuffer from) throws IOException {
+        checkArgument(position <= bytesMax - from.remaining(), "write of %s bytes at %s of %s", from.remaining(), position, name);
         return transfers.write(file(), name, position, from);
     }
 
@@ -58,11 +63,12 @@ public final class DiskFile implements Closeable {
     public long append(ByteBuffer from) throws IOException {
         SimFile file = file();
         long end = file.size();
-        return end + transfers.write(file, name, end, from);
+        return end + write(end, from);
     }
 
     /** Sets the length; bytes cut off are gone, bytes won are zero. */
     public void truncate(long size) throws IOException {
+        checkArgument(size <= bytesMax, "length %s of %s", size, name);
         transfers.truncate(file(), name, size);
     }
 
@@ -71,7 +77,13 @@ public final class DiskFile implements Closeable {
      * since the last sync open.
      */
     public void sync() throws IOException {
+        sync(0, Long.MAX_VALUE);
+    }
+
+    /** Syncs like {@link #sync()}, but leaves out the stores to mapped pages outside a range. */
+    public void sync(long from, long to) throws IOException {
         check();
+        collect(from, to);
         if (node instanceof Folder folder) {
             calls.sync(folder, name, name);
         } else {
@@ -79,9 +91,26 @@ public final class DiskFile implements Closeable {
         }
     }
 
+    /** Keeps memory coherent with this file from now on, or stops doing so if it is null. */
+    public void share(@Nullable SharedMemory memory) throws IOException {
+        file().memory = memory;
+    }
+
+    /** Turns the stores to the mapped pages of a range into unsynced writes. It takes no time. */
+    public void collect(long from, long to) {
+        if (node instanceof SimFile file) {
+            calls.collect(file, from, to);
+        }
+    }
+
+    /** Returns true if the page at a position is known to hold only zeros. It takes no time. */
+    public boolean isHole(long position) {
+        return node instanceof SimFile file && file.visible().isHole(position);
+    }
+
     /** The same file, open once more. */
     public DiskFile duplicate() {
-        return new DiskFile(calls, transfers, node, name);
+        return new DiskFile(calls, transfers, node, name, bytesMax);
     }
 
     /** As {@link #read}, without a call of the disk: what a mapping of the file into memory shows. */
@@ -89,7 +118,7 @@ public final class DiskFile implements Closeable {
         SimFile file = file();
         int count = (int) Math.min(into.remaining(), Math.max(0, file.size() - position));
         if (count > 0) {
-            file.visible().read((int) position, into, count);
+            file.visible().read(position, into, count);
         }
         return count;
     }

@@ -22,7 +22,7 @@ public final class DurableView {
     }
 
     public int size(String name) throws NoSuchFileException {
-        return existing(name).certainSize();
+        return Math.toIntExact(existing(name).certainSize());
     }
 
     /** Fills the buffer from {@code position} on; returns how many bytes there were, fewer only at the end of the file. */
@@ -32,7 +32,7 @@ public final class DurableView {
         int count = (int) Math.min(into.remaining(), Math.max(0, file.certainSize() - position));
         if (count > 0) {
             int limit = into.limit();
-            file.readCertain((int) position, into.limit(into.position() + count));
+            file.readCertain(position, into.limit(into.position() + count));
             into.limit(limit);
         }
         return count;

@@ -1,5 +1,10 @@
 package dev.ariadne.sim.disk;
 
+import org.jspecify.annotations.Nullable;
+import com.google.common.collect.ImmutableSortedMap;
+import java.util.TreeMap;
+import java.util.Map;
+import java.nio.file.AccessDeniedException;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.PathWalk.Place;
@@ -21,6 +26,11 @@ public final class FileTree {
     /** How large the disk says it is. */
     public static final long BYTES = 1L << 40;
 
+    /** The largest file, as on ext4. */
+    public static final long FILE_BYTES_MAX = 1L << 44;
+
+    private static final int READABLE = 0400;
+    private static final int WRITABLE = 0200;
     private static final String BUSY = "Device or resource busy";
     private static final String INVALID = "Invalid argument";
 
@@ -28,6 +38,7 @@ public final class FileTree {
     private final Transfers transfers;
     private final DirectoryTree names;
     private final String workingDirectory;
+    private boolean checksPermissions;
 
     /** What {@link #open} does besides. */
     public enum Opening {
@@ -39,6 +50,10 @@ public final class FileTree {
         TRUNCATE,
         /** Fails at a symbolic link. */
         NO_FOLLOW,
+        /** Needs the permission to read. */
+        READ,
+        /** Needs the permission to write. */
+        WRITE,
     }
 
     FileTree(DiskCalls calls, Transfers transfers, String workingDirectory) {
@@ -46,6 +61,19 @@ public final class FileTree {
         this.transfers = transfers;
         this.workingDirectory = workingDirectory;
         names = calls.names;
+    }
+
+    /** Returns the same directories as their owner sees them, who is not root and must have permission for each call. */
+    public FileTree asOwner() {
+        FileTree tree = new FileTree(calls, transfers, workingDirectory);
+        tree.checksPermissions = true;
+        return tree;
+    }
+
+    private void require(Node node, int permission, String path) throws AccessDeniedException {
+        if (checksPermissions && (node.stamps().permissions() & permission) == 0) {
+            throw new AccessDeniedException(path);
+        }
     }
 
     // Files.
@@ -59,10 +87,11 @@ public final class FileTree {
         Place place = find(path, !isNew && !asked.contains(Opening.NO_FOLLOW));
         Node node = place.node();
         if (node == null && (isNew || asked.contains(Opening.CREATE))) {
+            require(place.folder(), WRITABLE, path);
             SimFile file = new SimFile(newNode(path, start));
             calls.created(file, end, permissions);
             add(start, end, place, file);
-            return new DiskFile(calls, transfers, file, path);
+            return new DiskFile(calls, transfers, file, path, FILE_BYTES_MAX);
         } else if (node == null) {
             throw new NoSuchFileException(path);
         } else if (isNew) {
@@ -70,11 +99,19 @@ public final class FileTree {
         } else if (node instanceof SymbolicLink) {
             throw new IOException("Too many levels of symbolic links (NOFOLLOW_LINKS specified)");
         }
+        if (asked.contains(Opening.READ)) {
+            require(node, READABLE, path);
+        }
+        if (asked.contains(Opening.WRITE) && node instanceof SimFile) {
+            require(node, WRITABLE, path);
+        }
         if (asked.contains(Opening.TRUNCATE) && node instanceof SimFile file && file.size() > 0) {
+            file.collect(0, Long.MAX_VALUE, start);
             file.truncate(start, end, 0);
+            calls.watches.modified(file);
             calls.changed(file, end);
         }
-        return new DiskFile(calls, transfers, node, path);
+        return new DiskFile(calls, transfers, node, path, FILE_BYTES_MAX);
     }
 
     /** Gives a file another name, beside those it has. */
@@ -128,6 +165,7 @@ public final class FileTree {
         calls.clock.end(DiskCall.META, calls.begin("list", path), 0);
         try {
             if (existing(find(path, true), path) instanceof Folder folder) {
+                require(folder, READABLE, path);
                 return new ArrayList<>(folder.visible.keySet());
             }
         } catch (FileSystemException e) {
@@ -149,11 +187,14 @@ public final class FileTree {
         if (node == names.root || endsWith(path, ".")) {
             throw new FileSystemException(path, null, node == names.root ? BUSY : INVALID);
         }
+        require(place.folder(), WRITABLE, path);
         if (node instanceof Folder folder && !folder.visible.isEmpty()) {
             throw new DirectoryNotEmptyException(path);
         }
         names.remove(start, end, place.folder(), place.name());
         calls.touch(place.folder(), end);
+        calls.watches.report(node, DirectoryListener::removed);
+        calls.watches.report(place.folder(), listener -> listener.deleted(place.name()));
     }
 
     /** Gives something another name, atomically, and in another directory if need be; what had that name is gone. */
@@ -177,6 +218,8 @@ public final class FileTree {
         if (replaced == node) {
             return; // two names of one file both stay, as POSIX has it
         }
+        require(source.folder(), WRITABLE, from);
+        require(target.folder(), WRITABLE, to);
         if (node instanceof Folder && (target.path() + "/").startsWith(source.path() + "/")) {
             throw new FileSystemException(from, to, INVALID);
         }
@@ -190,6 +233,11 @@ public final class FileTree {
         names.move(start, end, source.folder(), source.name(), target.folder(), target.name(), node);
         calls.touch(source.folder(), end);
         calls.touch(target.folder(), end);
+        calls.watches.report(source.folder(), listener -> listener.deleted(source.name()));
+        calls.watches.report(target.folder(), listener -> listener.created(target.name()));
+        if (replaced != null) {
+            calls.watches.report(replaced, DirectoryListener::removed);
+        }
     }
 
     /** Whether a path ends with a name that can be taken away; the root and the dots cannot. */
@@ -203,6 +251,9 @@ public final class FileTree {
 
     /** A failure of a call with two paths, either of which may be the reason. */
     private static FileSystemException ofBoth(String path, String other, FileSystemException e) {
+        if (e instanceof AccessDeniedException) {
+            return new AccessDeniedException(path, other, null);
+        }
         if (e instanceof NoSuchFileException) {
             return new NoSuchFileException(path, other, null);
         }
@@ -226,7 +277,62 @@ public final class FileTree {
     public void setStamps(String path, boolean follows, Stamps stamps) throws IOException {
         long start = calls.begin("set", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
-        existing(find(path, follows), path).stamp(calls.world.now(), end, stamps);
+        Node node = existing(find(path, follows), path);
+        node.stamp(calls.world.now(), end, stamps);
+        calls.watches.modified(node);
+    }
+
+    /** Returns the extended attributes, in order of their names. The caller must not change the values. */
+    public Map<String, byte[]> userAttributes(String path, boolean follows) throws IOException {
+        calls.clock.end(DiskCall.META, calls.begin("getxattr", path), 0);
+        return existing(find(path, follows), path).userAttributes;
+    }
+
+    /** Sets an extended attribute, or removes it if the value is null. */
+    public void setUserAttribute(String path, boolean follows, String name, byte @Nullable [] value) throws IOException {
+        calls.clock.end(DiskCall.META, calls.begin("setxattr", path), 0);
+        Node node = existing(find(path, follows), path);
+        require(node, WRITABLE, path);
+        TreeMap<String, byte[]> next = new TreeMap<>(node.userAttributes);
+        if (value != null) {
+            next.put(name, value.clone());
+        } else if (next.remove(name) == null) {
+            throw new FileSystemException(path, null, "Unable to delete extended attribute '" + name + "': No data available");
+        }
+        node.userAttributes = ImmutableSortedMap.copyOf(next);
+        calls.watches.modified(node);
+    }
+
+    /** Reports changes in a directory until the process ends. It takes no time. */
+    public void watch(String path, DirectoryListener listener) throws IOException {
+        if (!(existing(find(path, true), path) instanceof Folder folder)) {
+            throw new NotDirectoryException(path);
+        }
+        require(folder, READABLE, path);
+        calls.watches.add(folder, listener);
+    }
+
+    public void unwatch(DirectoryListener listener) {
+        calls.watches.remove(listener);
+    }
+
+    /** Returns the kind of entry at a path, or null if there is none. It takes no time and does not follow a final link. */
+    public @Nullable Kind peek(String path) {
+        Node node = peekNode(path);
+        return node == null ? null : node instanceof Folder ? Kind.DIRECTORY : node instanceof SimFile ? Kind.FILE : Kind.SYMBOLIC_LINK;
+    }
+
+    /** Returns the names in a directory, or none if there is no directory. It takes no time. */
+    public List<String> peekNames(String path) {
+        return peekNode(path) instanceof Folder folder ? List.copyOf(folder.visible.keySet()) : List.of();
+    }
+
+    private @Nullable Node peekNode(String path) {
+        try {
+            return find(path, false).node();
+        } catch (FileSystemException e) {
+            return null;
+        }
     }
 
     /** The path from the root on, without links. */
@@ -241,11 +347,11 @@ public final class FileTree {
     public long room() {
         long start = calls.begin("statfs", "");
         calls.clock.end(DiskCall.META, start, 0);
-        return Math.min(calls.clock.room(start, calls::used), BYTES - calls.used());
+        return Math.min(calls.clock.room(start, calls::used), Math.max(0, BYTES - calls.used()));
     }
 
     private Place find(String path, boolean follows) throws FileSystemException {
-        return PathWalk.find(names, workingDirectory, path, follows);
+        return PathWalk.find(names, workingDirectory, path, follows, checksPermissions);
     }
 
     private static Node existing(Place place, String path) throws NoSuchFileException {
@@ -262,6 +368,7 @@ public final class FileTree {
         if (place.node() != null) {
             throw new FileAlreadyExistsException(path);
         }
+        require(place.folder(), WRITABLE, path);
         return place;
     }
 
@@ -275,5 +382,6 @@ public final class FileTree {
     private void add(long start, long end, Place place, Node node) {
         names.add(start, end, place.folder(), place.name(), node);
         calls.touch(place.folder(), end);
+        calls.watches.report(place.folder(), listener -> listener.created(place.name()));
     }
 }

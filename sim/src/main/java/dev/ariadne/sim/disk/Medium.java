@@ -31,9 +31,9 @@ final class Medium {
         for (Map.Entry<String, SimFile> entry : names.byPath(true).entrySet()) {
             SimFile file = entry.getValue();
             boolean isComplete = complete.test(entry.getKey());
-            int limit = isComplete ? file.certainSize() : Math.min(file.tail(), file.certainSize());
-            int count = isComplete ? (limit + SECTOR - 1) / SECTOR : limit / SECTOR;
-            for (int index = 0; index < count; index++) {
+            long limit = isComplete ? file.certainSize() : Math.min(file.tail(), file.certainSize());
+            long count = isComplete ? (limit + SECTOR - 1) / SECTOR : limit / SECTOR;
+            for (long index : file.sectors(count)) {
                 if (file.isAtRest(index, time)) {
                     sectors.add(new Sector(file, index));
                 }
@@ -47,7 +47,7 @@ final class Medium {
         int rotten = 0;
         for (; rotten < count && !left.isEmpty(); rotten++) {
             Sector sector = left.remove(draws.nextInt(left.size()));
-            int position = sector.from() + draws.nextInt(sector.length());
+            long position = sector.from() + draws.nextInt(sector.length());
             byte becomes = (byte) (sector.file.certain(position) ^ (1 + draws.nextInt(255)));
             sector.file.damage(time, position, becomes);
         }
@@ -74,7 +74,7 @@ final class Medium {
 
     /** What a read of a range may find in the place of one of its sectors, if there is anything else to find. */
     @Nullable
-    Misread misread(SimFile file, int position, int length, Draws draws) {
+    Misread misread(SimFile file, long position, int length, Draws draws) {
         List<Sector> inside = sectors.stream()
                 .filter(sector -> sector.file == file)
                 .filter(sector -> sector.from() >= position && sector.from() + sector.length() <= position + length)
@@ -84,7 +84,7 @@ final class Medium {
         if (meant == null || found == null || Arrays.equals(meant.seen(), found.seen())) {
             return null;
         }
-        return new Misread(meant.from() - position, Arrays.copyOf(found.seen(), meant.length()));
+        return new Misread((int) (meant.from() - position), Arrays.copyOf(found.seen(), meant.length()));
     }
 
     private List<Sector> counterparts(Sector of) {
@@ -114,13 +114,13 @@ final class Medium {
     }
 
     /** A sector of a file; the last one may be shorter. */
-    private record Sector(SimFile file, int index) {
-        int from() {
+    private record Sector(SimFile file, long index) {
+        long from() {
             return index * SECTOR;
         }
 
         int length() {
-            return Math.min(SECTOR, file.certainSize() - from());
+            return (int) Math.min(SECTOR, file.certainSize() - from());
         }
 
         /** What running code sees, which may not have seen damage yet; with zeros up to a whole sector. */

@@ -1,17 +1,21 @@
 package dev.ariadne.sim.disk;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a name of a disk can stand for. */
 abstract class Node {
-    private static final Stamps NONE = new Stamps(0, 0, 0, 0);
+    private static final Stamps NONE = new Stamps(0, 0, 0, 0755);
 
     /** Tells nodes apart, and orders them by age. */
     final long id;
 
     private Stamps stamps = NONE;
+
+    /** The extended attributes. Like times and permissions, they survive a power failure. */
+    ImmutableSortedMap<String, byte[]> userAttributes = ImmutableSortedMap.of();
 
     /** What the stamps were before each call that may still be undone, in order of time. */
     private List<Before> before = List.of();
@@ -28,6 +32,7 @@ abstract class Node {
     final <N extends Node> N sameStamps(N copy) {
         Node node = copy;
         node.stamps = stamps;
+        node.userAttributes = userAttributes;
         node.before = before.isEmpty() ? before : new ArrayList<>(before);
         return copy;
     }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import java.nio.file.FileSystemException;
@@ -19,6 +21,7 @@ final class PathWalk {
     static final String LOOP = "Too many levels of symbolic links or unable to access attributes of symbolic link";
 
     private static final int LINKS_MAX = 40;
+    private static final int NAME_BYTES_MAX = 255;
 
     private final DirectoryTree names;
     private final String path;
@@ -31,6 +34,9 @@ final class PathWalk {
     private final List<Step> trail = new ArrayList<>();
 
     private int links;
+
+    /** Whether directories on the way need the search permission, and names a legal length. */
+    private boolean isChecked;
 
     private record Step(String name, Folder folder) {}
 
@@ -52,9 +58,10 @@ final class PathWalk {
     }
 
     /** Goes from a working directory; throws where a directory on the way is missing or is none. */
-    static Place find(DirectoryTree names, String workingDirectory, String path, boolean followsLast)
+    static Place find(DirectoryTree names, String workingDirectory, String path, boolean followsLast, boolean isChecked)
             throws FileSystemException {
         PathWalk walk = new PathWalk(names, path, followsLast);
+        walk.isChecked = isChecked;
         if (path.isEmpty()) {
             throw new NoSuchFileException(path);
         }
@@ -69,6 +76,12 @@ final class PathWalk {
         while (!left.isEmpty()) {
             String name = left.remove();
             Folder folder = last().folder();
+            if (isChecked && (folder.stamps().permissions() & 0100) == 0) {
+                throw new AccessDeniedException(path);
+            }
+            if (isChecked && name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX) {
+                throw new FileSystemException(path, null, "File name too long");
+            }
             if (name.equals("..")) {
                 if (trail.size() > 1) {
                     trail.remove(trail.size() - 1);

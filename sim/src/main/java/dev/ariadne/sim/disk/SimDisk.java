@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * DiskRules#isShared}.
  */
 public final class SimDisk {
-    /** Files are images in memory, and meant to stay small. */
+    /** The largest file of the flat API. Files of a {@link FileTree} may be larger. */
     public static final int FILE_BYTES_MAX = 1 << 30;
 
     private final DiskFaults faults;
@@ -125,14 +125,14 @@ public final class SimDisk {
         }
         SimFile file = new SimFile(calls.newNodeId());
         names.add(start, end, names.root, name, file);
-        return new DiskFile(calls, transfers, file, name);
+        return new DiskFile(calls, transfers, file, name, FILE_BYTES_MAX);
     }
 
     /** Opens an existing file for reading and writing. */
     public DiskFile open(String name) throws IOException {
         long start = calls.begin("open", name);
         clock.end(DiskCall.META, start, 0);
-        return new DiskFile(calls, transfers, existing(name), name);
+        return new DiskFile(calls, transfers, existing(name), name, FILE_BYTES_MAX);
     }
 
     /** Gives a file another name, atomically; a file that had that name is gone. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Verify.verify;
 
+import java.util.stream.LongStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,12 +20,12 @@ final class SimFile extends Node {
     /** What the code that ran sees, {@link #size} bytes and then zeros. */
     private SparseBytes visible = new SparseBytes();
 
-    private int size;
+    private long size;
 
     /** What survives anything. Bytes from {@link #certainSize} on may be anything: they wait for a length. */
     private SparseBytes certain = new SparseBytes();
 
-    private int certainSize;
+    private long certainSize;
 
     /** Not yet certain, in order of time; what a sync has decided comes before what none has. */
     private List<Change.OfFile> changes = new ArrayList<>();
@@ -36,10 +37,14 @@ final class SimFile extends Node {
     private DamageLedger ledger = new DamageLedger();
 
     /** Where the bytes begin that became certain with the last sync. */
-    private int tail;
+    private long tail;
 
     /** What came with it was decided then. */
     private long tailDecidedAt;
+
+    /** The memory of the file's mappings; null if it has none. */
+    @Nullable
+    SharedMemory memory;
 
     SimFile(long id) {
         super(id);
@@ -83,7 +88,7 @@ final class SimFile extends Node {
     }
 
     /** Fills the buffer with what is certain from a position on, which is within {@link #certainSize}. */
-    void readCertain(int position, ByteBuffer into) {
+    void readCertain(long position, ByteBuffer into) {
         certain.read(position, into, into.remaining());
     }
 
@@ -97,11 +102,11 @@ final class SimFile extends Node {
         return decided > 0;
     }
 
-    int size() {
+    long size() {
         return size;
     }
 
-    int certainSize() {
+    long certainSize() {
         return certainSize;
     }
 
@@ -109,13 +114,13 @@ final class SimFile extends Node {
         return visible;
     }
 
-    void write(long start, long end, int offset, byte[] bytes) {
-        int limit = Math.addExact(offset, bytes.length);
-        int sizeAfter = Math.max(size, limit);
+    void write(long start, long end, long offset, byte[] bytes) {
+        long limit = Math.addExact(offset, bytes.length);
+        long sizeAfter = Math.max(size, limit);
         add(new Change.OfFile(start, end, offset, bytes.length, bytes, size, sizeAfter, limit == sizeAfter));
     }
 
-    void truncate(long start, long end, int newSize) {
+    void truncate(long start, long end, long newSize) {
         add(new Change.OfFile(start, end, newSize, Math.max(0, size - newSize), null, size, newSize, true));
     }
 
@@ -123,6 +128,41 @@ final class SimFile extends Node {
         changes.add(change);
         apply(change, change.offset, change.offset + change.length, visible);
         size = change.sizeAfter;
+        if (!change.isStore) {
+            refresh(change.offset, change.offset + change.length);
+        }
+    }
+
+    private void refresh(long from, long to) {
+        SharedMemory mapped = memory;
+        if (mapped != null) {
+            mapped.refresh(from, to);
+        }
+    }
+
+    /** Turns the stores to the mapped pages of a range into changes at the given time. Returns whether there were any. */
+    boolean collect(long from, long to, long time) {
+        SharedMemory mapped = memory;
+        int before = changes.size();
+        if (mapped != null && from < size) {
+            mapped.collect(from & -PAGE, Math.min(size, (Math.min(size, to) + PAGE - 1) & -PAGE), (position, page) -> {
+                byte[] bytes = new byte[page.remaining()];
+                page.get(bytes);
+                store(time, position, bytes);
+            });
+        }
+        return changes.size() > before;
+    }
+
+    private void store(long time, long position, byte[] bytes) {
+        Change.OfFile change = new Change.OfFile(time, time, position, bytes.length, bytes, size, size, false);
+        change.isStore = true;
+        add(change);
+    }
+
+    /** Returns the space that the file takes. Holes count only within its first GiB. */
+    long allocated() {
+        return Math.min(size, SparseBytes.NEAR_BYTES) + visible.farBytes();
     }
 
     /** When the last change began that gave it another length and has met no sync; {@link Long#MIN_VALUE} if there is none. */
@@ -179,13 +219,14 @@ final class SimFile extends Node {
         if (limit == 0) {
             return;
         }
-        int[] lastDurable = new int[sectors()];
+        SectorIndex sectors = new SectorIndex(changes, certain);
+        int[] lastDurable = new int[sectors.size()];
         int lastSize = -1;
         Arrays.fill(lastDurable, -1);
         for (int i = 0; i < limit; i++) {
             Change.OfFile change = changes.get(i);
             if (change.isDurableAt(time)) {
-                Arrays.fill(lastDurable, change.firstSector(), change.sectorLimit(), i);
+                Arrays.fill(lastDurable, sectors.first(change), sectors.limit(change), i);
                 lastSize = change.setsSize ? i : lastSize;
             }
         }
@@ -193,9 +234,9 @@ final class SimFile extends Node {
         for (int i = 0; i < limit; i++) {
             Change.OfFile change = changes.get(i);
             lowerTail(change);
-            for (int sector = change.firstSector(); sector < change.sectorLimit(); sector++) {
-                int from = Math.max(change.offset, sector * SECTOR);
-                int to = Math.min(change.offset + change.length, (sector + 1) * SECTOR);
+            for (int sector = sectors.first(change); sector < sectors.limit(change); sector++) {
+                long from = Math.max(change.offset, sectors.start(sector));
+                long to = Math.min(change.offset + change.length, sectors.start(sector) + SECTOR);
                 if (i <= lastDurable[sector]) {
                     makeCertain(change, from, to);
                 } else {
@@ -220,6 +261,7 @@ final class SimFile extends Node {
             done--;
         }
         Change.OfFile underWay = done < changes.size() ? partDoneBy(time, changes.get(done)) : null;
+        List<Change.OfFile> undone = List.copyOf(changes.subList(done, changes.size()));
         changes.subList(done, changes.size()).clear();
         if (underWay != null) {
             changes.add(underWay);
@@ -236,6 +278,12 @@ final class SimFile extends Node {
             size = change.setsSize ? change.sizeAfter : size;
         }
         visible.cut(size);
+        memory = null;
+        for (Change.OfFile change : undone) { // a store has happened even if the call that collected it has not
+            if (change.isStore && change.bytes != null && change.offset < size) {
+                store(time, change.offset, Arrays.copyOf(change.bytes, (int) Math.min(change.length, size - change.offset)));
+            }
+        }
     }
 
     /** A write is copied into the page cache page by page, and a killed process stops between two pages. */
@@ -245,12 +293,12 @@ final class SimFile extends Node {
             return null;
         }
         double share = (double) (time - change.start) / (change.end - change.start);
-        int limit = (change.offset + (int) (share * change.length)) / PAGE * PAGE;
+        long limit = (change.offset + (int) (share * change.length)) / PAGE * PAGE;
         if (limit <= change.offset) {
             return null;
         }
-        int sizeAfter = Math.max(change.sizeBefore, limit);
-        int length = limit - change.offset;
+        long sizeAfter = Math.max(change.sizeBefore, limit);
+        int length = (int) (limit - change.offset);
         return new Change.OfFile(
                 change.start,
                 time,
@@ -264,13 +312,14 @@ final class SimFile extends Node {
 
     /** Loses power, after {@link #undoAfter}: chooses what survives, and that is certain from now on. */
     void losePower(long time, Survival survival) {
-        int[] count = new int[sectors()];
+        SectorIndex sectors = new SectorIndex(changes, certain);
+        int[] count = new int[sectors.size()];
         int[] kept = new int[count.length];
         int sizes = 0;
         int keptSizes = 0;
         for (Change.OfFile change : changes) {
             boolean durable = change.isDurableAt(time);
-            for (int sector = change.firstSector(); sector < change.sectorLimit(); sector++) {
+            for (int sector = sectors.first(change); sector < sectors.limit(change); sector++) {
                 count[sector]++;
                 kept[sector] = durable ? count[sector] : kept[sector];
             }
@@ -286,10 +335,10 @@ final class SimFile extends Node {
         keptSizes = survival.prefix(keptSizes, sizes);
         for (Change.OfFile change : changes) {
             lowerTail(change);
-            for (int sector = change.firstSector(); sector < change.sectorLimit(); sector++) {
+            for (int sector = sectors.first(change); sector < sectors.limit(change); sector++) {
                 if (kept[sector]-- > 0) {
-                    int from = Math.max(change.offset, sector * SECTOR);
-                    int to = Math.min(change.offset + change.length, (sector + 1) * SECTOR);
+                    long from = Math.max(change.offset, sectors.start(sector));
+                    long to = Math.min(change.offset + change.length, sectors.start(sector) + SECTOR);
                     makeCertain(change, from, to);
                 }
             }
@@ -305,7 +354,7 @@ final class SimFile extends Node {
         size = certainSize;
     }
 
-    private void makeCertain(Change.OfFile change, int from, int to) {
+    private void makeCertain(Change.OfFile change, long from, long to) {
         apply(change, from, to, certain);
         ledger.overwritten(from, to);
     }
@@ -325,12 +374,12 @@ final class SimFile extends Node {
     }
 
     /** Where the bytes begin that became certain with the last sync. */
-    int tail() {
+    long tail() {
         return tail;
     }
 
     /** Whether a sector is on the medium for certain, and nothing done until a time is to replace it. */
-    boolean isAtRest(int sector, long time) {
+    boolean isAtRest(long sector, long time) {
         for (Change.OfFile change : changes) {
             if (change.start <= time && change.firstSector() <= sector && sector < change.sectorLimit()) {
                 return false;
@@ -340,12 +389,12 @@ final class SimFile extends Node {
     }
 
     /** The byte that the medium has for certain, damaged or not. */
-    byte certain(int position) {
+    byte certain(long position) {
         return certain.at(position);
     }
 
     /** Changes a byte on the medium; what was to be there is remembered. */
-    void damage(long time, int position, byte becomes) {
+    void damage(long time, long position, byte becomes) {
         ledger.damaged(time, position, certain.at(position), becomes);
         certain.put(position, becomes);
     }
@@ -356,7 +405,7 @@ final class SimFile extends Node {
 
     /** Lets the running code see damage of until a time. Returns when the first is that it does not see yet. */
     long showDamage(long time) {
-        return ledger.show(time, visible, size, changes);
+        return ledger.show(time, visible, size, changes, position -> refresh(position, position + 1));
     }
 
     /** Puts right what is damaged, in a file of which nothing waits to become certain. */
@@ -371,16 +420,16 @@ final class SimFile extends Node {
         ledger.describe(name, all);
     }
 
-    private int sectors() {
-        int limit = 0;
-        for (Change.OfFile change : changes) {
-            limit = Math.max(limit, change.sectorLimit());
-        }
-        return limit;
+    /** Returns the sectors below a limit that may be corrupted: all in the first GiB, and beyond it those that hold data. */
+    long[] sectors(long limit) {
+        return LongStream.concat(
+                        LongStream.range(0, Math.min(limit, SparseBytes.NEAR_BYTES / SECTOR)),
+                        certain.farSectors().filter(sector -> sector < limit))
+                .toArray();
     }
 
     /** Applies a change between two positions to an image. */
-    private static void apply(Change.OfFile change, int from, int to, SparseBytes image) {
+    private static void apply(Change.OfFile change, long from, long to, SparseBytes image) {
         if (from == to) {
             return;
         }
@@ -388,7 +437,7 @@ final class SimFile extends Node {
         if (change.bytes == null) {
             image.clear(from, to);
         } else {
-            image.write(from, to, change.bytes, from - change.offset);
+            image.write(from, to, change.bytes, (int) (from - change.offset));
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import java.util.stream.LongStream;
+import java.util.TreeMap;
 import dev.ariadne.sim.world.Mixer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,6 +17,11 @@ final class SparseBytes {
     /** Larger images are hashed by what was written to them. */
     private static final int HASHED_WHOLE_MAX = 1 << 24;
 
+    /** The length of the part that is held in {@link #chunks}. */
+    static final long NEAR_BYTES = 1 << 30;
+
+    private static final int NEAR_CHUNKS = (int) (NEAR_BYTES >> CHUNK_BITS);
+
     private static final byte[] ZEROS = {};
 
     /** Pieces of up to {@link #CHUNK} bytes; what one lacks at its end is zero. */
@@ -23,32 +30,54 @@ final class SparseBytes {
     /** Which chunks another image may have too, so that they must not be changed. */
     private boolean[] shared = {};
 
+    /** The chunks beyond {@link #NEAR_BYTES}, by index. Copies do not share them. */
+    private final TreeMap<Long, byte[]> far = new TreeMap<>();
+
+    private byte[] chunk(long index) {
+        return index < chunks.length ? chunks[(int) index] : index < NEAR_CHUNKS ? ZEROS : far.getOrDefault(index, ZEROS);
+    }
+
+    /** Returns true if nothing was written in the chunk that contains a position. */
+    boolean isHole(long position) {
+        return chunk(position >> CHUNK_BITS).length == 0;
+    }
+
+    /** Returns the sectors beyond {@link #NEAR_BYTES} that may hold data, in ascending order. */
+    LongStream farSectors() {
+        int perChunk = CHUNK / SimFile.SECTOR;
+        return far.keySet().stream().flatMapToLong(index -> LongStream.range(index * perChunk, (index + 1) * perChunk));
+    }
+
+    long farBytes() {
+        return (long) far.size() * CHUNK;
+    }
+
     SparseBytes copy() {
         Arrays.fill(shared, true);
         SparseBytes copy = new SparseBytes();
         copy.chunks = chunks.clone();
         copy.shared = shared.clone();
+        far.forEach((index, chunk) -> copy.far.put(index, chunk.clone()));
         return copy;
     }
 
-    byte at(int position) {
-        int index = position >> CHUNK_BITS;
-        int offset = position & (CHUNK - 1);
-        return index < chunks.length && offset < chunks[index].length ? chunks[index][offset] : 0;
+    byte at(long position) {
+        byte[] chunk = chunk(position >> CHUNK_BITS);
+        int offset = (int) (position & (CHUNK - 1));
+        return offset < chunk.length ? chunk[offset] : 0;
     }
 
-    void put(int position, byte value) {
-        int offset = position & (CHUNK - 1);
+    void put(long position, byte value) {
+        int offset = (int) (position & (CHUNK - 1));
         own(position >> CHUNK_BITS, offset + 1)[offset] = value;
     }
 
     /** Puts the next {@code count} bytes from a position on into a buffer. */
-    void read(int position, ByteBuffer into, int count) {
-        for (int from = position, to = position + count; from < to; ) {
-            int index = from >> CHUNK_BITS;
-            int offset = from & (CHUNK - 1);
-            int length = Math.min(to - from, CHUNK - offset);
-            byte[] chunk = index < chunks.length ? chunks[index] : ZEROS;
+    void read(long position, ByteBuffer into, int count) {
+        for (long from = position, to = position + count; from < to; ) {
+            int offset = (int) (from & (CHUNK - 1));
+            int length = (int) Math.min(to - from, CHUNK - offset);
+            byte[] chunk = chunk(from >> CHUNK_BITS);
             int known = Math.max(0, Math.min(length, chunk.length - offset));
             into.put(chunk, known == 0 ? 0 : offset, known);
             if (known < length) {
@@ -58,29 +87,29 @@ final class SparseBytes {
         }
     }
 
-    byte[] read(int position, int count) {
+    byte[] read(long position, int count) {
         ByteBuffer bytes = ByteBuffer.allocate(count);
         read(position, bytes, count);
         return bytes.array();
     }
 
     /** Writes the bytes from {@code offset} on to the positions from the one and before the other. */
-    void write(int from, int to, byte[] bytes, int offset) {
-        for (int at = from; at < to; ) {
-            int inChunk = at & (CHUNK - 1);
-            int length = Math.min(to - at, CHUNK - inChunk);
+    void write(long from, long to, byte[] bytes, int offset) {
+        for (long at = from; at < to; ) {
+            int inChunk = (int) (at & (CHUNK - 1));
+            int length = (int) Math.min(to - at, CHUNK - inChunk);
             byte[] chunk = own(at >> CHUNK_BITS, inChunk + length);
-            System.arraycopy(bytes, offset + at - from, chunk, inChunk, length);
+            System.arraycopy(bytes, (int) (offset + at - from), chunk, inChunk, length);
             at += length;
         }
     }
 
     /** Puts zeros to the positions from the one and before the other. */
-    void clear(int from, int to) {
-        for (int at = from; at < to && at >> CHUNK_BITS < chunks.length; ) {
-            int index = at >> CHUNK_BITS;
-            int inChunk = at & (CHUNK - 1);
-            int limit = Math.min(to - at + inChunk, CHUNK);
+    void clear(long from, long to) {
+        for (long at = from; at < to && at >> CHUNK_BITS < chunks.length; ) {
+            int index = (int) (at >> CHUNK_BITS);
+            int inChunk = (int) (at & (CHUNK - 1));
+            int limit = inChunk + (int) Math.min(to - at, CHUNK - inChunk);
             if (inChunk == 0 && limit >= chunks[index].length) {
                 chunks[index] = ZEROS;
             } else if (inChunk < chunks[index].length) {
@@ -88,33 +117,49 @@ final class SparseBytes {
             }
             at += limit - inChunk;
         }
+        if (!far.isEmpty() && from < to) {
+            far.subMap(from >> CHUNK_BITS, true, (to - 1) >> CHUNK_BITS, true).entrySet().removeIf(entry -> {
+                long start = entry.getKey() << CHUNK_BITS;
+                int first = (int) Math.max(0, from - start);
+                int limit = (int) Math.min(CHUNK, to - start);
+                Arrays.fill(entry.getValue(), first, limit, (byte) 0);
+                return first == 0 && limit == CHUNK;
+            });
+        }
     }
 
     /** Puts zeros to all positions from one on. */
-    void cut(int size) {
-        clear(size, Integer.MAX_VALUE);
+    void cut(long size) {
+        clear(size, Long.MAX_VALUE);
     }
 
     /** A hash of the first bytes; the same as of an array up to a size that few files reach. */
-    long hash(int size) {
+    long hash(long size) {
         if (size <= HASHED_WHOLE_MAX) {
             boolean isWhole = chunks.length > 0 && chunks[0].length >= size;
-            return Mixer.hash(isWhole ? chunks[0] : read(0, size), 0, size);
+            return Mixer.hash(isWhole ? chunks[0] : read(0, (int) size), 0, (int) size);
         }
         long hash = size;
         for (int index = 0; index < chunks.length; index++) {
             if (chunks[index].length > 0) {
-                hash = Mixer.fold(Mixer.fold(hash, index), Mixer.hash(read(index << CHUNK_BITS, CHUNK)));
+                hash = Mixer.fold(Mixer.fold(hash, index), Mixer.hash(read((long) index << CHUNK_BITS, CHUNK)));
             }
+        }
+        for (var entry : far.entrySet()) {
+            hash = Mixer.fold(Mixer.fold(hash, entry.getKey()), Mixer.hash(entry.getValue()));
         }
         return Mixer.mix(hash);
     }
 
     /** A chunk that may be changed, of a length at least. */
-    private byte[] own(int index, int length) {
+    private byte[] own(long number, int length) {
+        if (number >= NEAR_CHUNKS) {
+            return far.computeIfAbsent(number, any -> new byte[CHUNK]);
+        }
+        int index = (int) number;
         if (index >= chunks.length) {
             int before = chunks.length;
-            chunks = Arrays.copyOf(chunks, Math.max(index + 1, before == 0 ? 1 : 2 * before));
+            chunks = Arrays.copyOf(chunks, Math.max(index + 1, Math.min(NEAR_CHUNKS, 2 * before)));
             shared = Arrays.copyOf(shared, chunks.length);
             Arrays.fill(chunks, before, chunks.length, ZEROS);
         }

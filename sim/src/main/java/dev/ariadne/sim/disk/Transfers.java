@@ -36,22 +36,23 @@ final class Transfers {
         checkArgument(position >= 0, "position %s of %s is negative", position, name);
         int there = (int) Math.min(into.remaining(), Math.max(0, file.size() - position));
         long start = calls.begin("read", name);
+        calls.collect(file, position, position + there);
         clock.end(DiskCall.READ, start, there);
         if (clock.meets(Kind.FAIL, DiskCall.READ, start)) {
             throw new IOException("read of " + name + " failed (injected)");
         }
         int count = there > 1 && clock.meets(Kind.SHORTEN, DiskCall.READ, start) ? part(there, start) : there;
         if (count > 0) {
-            file.visible().read((int) position, into, count);
+            file.visible().read(position, into, count);
         }
         if (count > 0 && clock.mayMeet(Kind.MISDIRECT, DiskCall.READ, start)) {
-            misdirect(file, (int) position, into.slice(into.position() - count, count), start);
+            misdirect(file, position, into.slice(into.position() - count, count), start);
         }
         return count;
     }
 
     /** Lets a read find one sector of another place, where that is safe. */
-    private void misdirect(SimFile file, int position, ByteBuffer read, long start) {
+    private void misdirect(SimFile file, long position, ByteBuffer read, long start) {
         Medium.Misread misread = medium(start)
                 .misread(file, position, read.remaining(), calls.world.draws("disk.misdirect", calls.diskId, start));
         if (misread != null && clock.meets(Kind.MISDIRECT, DiskCall.READ, start)) {
@@ -62,7 +63,7 @@ final class Transfers {
     int write(SimFile file, String name, long position, ByteBuffer from) throws IOException {
         int asked = from.remaining();
         checkArgument(
-                position >= 0 && position + asked <= SimDisk.FILE_BYTES_MAX,
+                position >= 0 && position <= FileTree.FILE_BYTES_MAX - asked,
                 "write of %s bytes at %s of %s",
                 asked,
                 position,
@@ -70,6 +71,7 @@ final class Transfers {
         byte[] bytes = new byte[asked];
         from.get(from.position(), bytes);
         long start = calls.begin("write", name);
+        calls.collect(file, position, position + asked);
         long end = clock.end(DiskCall.WRITE, start, asked);
         clock.note(Mixer.fold(Mixer.hash(bytes), position));
         if (clock.meets(Kind.FAIL, DiskCall.WRITE, start)) {
@@ -80,9 +82,10 @@ final class Transfers {
         }
         boolean torn = asked > 1 && clock.meets(Kind.TEAR, DiskCall.WRITE, start);
         boolean isPart = torn || (asked > 1 && clock.meets(Kind.SHORTEN, DiskCall.WRITE, start));
-        int count = fitting(file, name, (int) position, isPart ? part(asked, start) : asked, start);
-        file.write(start, end, (int) position, count == asked ? bytes : Arrays.copyOf(bytes, count));
+        int count = fitting(file, name, position, isPart ? part(asked, start) : asked, start);
+        file.write(start, end, position, count == asked ? bytes : Arrays.copyOf(bytes, count));
         calls.changed(file, end);
+        calls.watches.modified(file);
         from.position(from.position() + count);
         if (torn) {
             throw new IOException("write to " + name + " failed after " + count + " bytes (injected)");
@@ -91,7 +94,7 @@ final class Transfers {
     }
 
     /** How many bytes of a write there is room for; at least one. */
-    private int fitting(SimFile file, String name, int position, int count, long start) throws DiskFullException {
+    private int fitting(SimFile file, String name, long position, int count, long start) throws DiskFullException {
         long room = clock.room(start, calls::used);
         long limit = room == Long.MAX_VALUE ? Long.MAX_VALUE : file.size() + room;
         if (position >= limit) {
@@ -106,8 +109,9 @@ final class Transfers {
     }
 
     void truncate(SimFile file, String name, long size) throws IOException {
-        checkArgument(size >= 0 && size <= SimDisk.FILE_BYTES_MAX, "length %s of %s", size, name);
+        checkArgument(size >= 0 && size <= FileTree.FILE_BYTES_MAX, "length %s of %s", size, name);
         long start = calls.begin("truncate", name);
+        calls.collect(file, size, Long.MAX_VALUE);
         long end = clock.end(DiskCall.WRITE, start, 0);
         clock.note(size);
         if (clock.meets(Kind.FAIL, DiskCall.WRITE, start)) {
@@ -116,7 +120,8 @@ final class Transfers {
         if (size > file.size() && size - file.size() > clock.room(start, calls::used)) {
             throw clock.refused(name, start);
         }
-        file.truncate(start, end, (int) size);
+        file.truncate(start, end, size);
         calls.changed(file, end);
+        calls.watches.modified(file);
     }
 }

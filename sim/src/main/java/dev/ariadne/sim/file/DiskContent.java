@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,6 +41,7 @@ final class DiskContent extends Content {
 
     @Override
     int write(long at, ByteBuffer from) throws IOException {
+        checkSize(at, from.remaining());
         return file.write(at, from);
     }
 
@@ -50,17 +52,23 @@ final class DiskContent extends Content {
 
     @Override
     void truncate(long size) throws IOException {
+        checkSize(size, 0);
         file.truncate(size);
     }
 
     @Override
     void sync() throws IOException {
-        files.mappings.writeBack(file.id());
         file.sync();
     }
 
     @Override
     void close() {
         file.close();
+    }
+
+    private static void checkSize(long position, int length) throws IOException {
+        if (position > FileTree.FILE_BYTES_MAX - length) {
+            throw new IOException("File too large");
+        }
     }
 }

@@ -1,134 +1,167 @@
 package dev.ariadne.sim.file;
 
-import dev.ariadne.sim.disk.DiskFile;
-import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Files mapped into memory: buffers filled from the file, from which the pages that the program has changed are written back when
- * somebody asks for them to be safe, or the process ends. Until then nothing else shows the changes, nor does a mapping show what is written
- * otherwise.
+ * The memory mappings of a process. Mappings of a file share a {@link PageCache}. The disk collects stores from it before the file is
+ * read, written or synced, when the process ends, and periodically. A collected store then behaves like an unsynced write.
  */
 final class Mappings {
-    private static final int PAGE = 4096;
+    private static final long COLLECT_NANOS = 15_000_000_000L;
 
     private final SimFiles files;
-    private final List<Mapping> writable = new ArrayList<>();
+    private final Map<Long, PageCache> caches = new TreeMap<>();
+
+    /** The shared mappings of simulated files, by address. */
+    private final TreeMap<Long, Mapping> byAddress = new TreeMap<>();
+
+    /** The mappings that end with their arena. */
+    private final List<Mapping> inArenas = new ArrayList<>();
+
+    private boolean isCollectionScheduled;
 
     Mappings(SimFiles files) {
         this.files = files;
     }
 
-    /** Maps a range that the file has, inside a call of the disk. */
-    MappedByteBuffer map(DiskContent open, long position, int size, boolean writesBack) throws IOException {
-        writeBack(open.file.id());
-        ByteBuffer memory = ByteBuffer.allocateDirect(size);
-        DiskFile file = open.file.duplicate();
-        file.peek(position, memory);
-        memory.clear();
-        // A view cannot be freed by the program, so that there is always something to write back.
-        MappedByteBuffer view = (MappedByteBuffer) memory.duplicate();
-        if (writesBack) {
-            writable.add(new Mapping(view, memory, file, position));
+    private static final class Mapping {
+        final PageCache cache;
+        final long position;
+        final long size;
+        BooleanSupplier isAlive = () -> true;
+        boolean isUnmapped;
+
+        Mapping(PageCache cache, long position, long size) {
+            this.cache = cache;
+            this.position = position;
+            this.size = size;
         }
-        return view;
     }
 
-    boolean has(long file) {
-        return writable.stream().anyMatch(mapping -> mapping.file.id() == file);
+    /** Maps an existing range as a buffer, inside a call of the content. */
+    MappedByteBuffer buffer(Content content, MapMode mode, long position, long size) throws IOException {
+        Mapping mapping = prepare(content, mode, position, size);
+        MappedByteBuffer real = source(content, mapping).map(mode, position, size);
+        register(files.services.address(real), size, mode, mapping);
+        return size == 0 ? real : files.services.expose(real, () -> unmap(mapping));
     }
 
-    /** Syncs what a program has put into a buffer; where it is a part of one that is mapped, into all of them. */
-    void forced(MappedByteBuffer buffer) throws IOException {
-        List<Mapping> known =
-                writable.stream().filter(mapping -> mapping.shows(buffer)).toList();
-        if (!writable.isEmpty()) {
-            files.run(() -> {
-                for (Mapping mapping : known.isEmpty() ? writable : known) {
-                    mapping.writeBack();
-                    mapping.file.sync();
+    /** Maps an existing range as a {@code MemorySegment}, inside a call of the content. */
+    Object segment(Content content, MapMode mode, long position, long size, Object arena) throws IOException {
+        Mapping mapping = prepare(content, mode, position, size);
+        Object segment = Segments.map(source(content, mapping), mode, position, size, arena);
+        register(Segments.address(segment), size, mode, mapping);
+        if (mapping != null) {
+            mapping.isAlive = () -> Segments.isAlive(segment);
+            inArenas.add(mapping);
+        }
+        return segment;
+    }
+
+    private static FileChannel source(Content content, @Nullable Mapping mapping) throws IOException {
+        return mapping == null ? content.realChannel() : mapping.cache.channel;
+    }
+
+    private @Nullable Mapping prepare(Content content, MapMode mode, long position, long size) throws IOException {
+        inArenas.removeIf(mapping -> {
+            if (!mapping.isAlive.getAsBoolean()) {
+                unmap(mapping);
+            }
+            return mapping.isUnmapped;
+        });
+        if (!(content instanceof DiskContent disk) || disk.isDirectory()) {
+            return null;
+        }
+        PageCache cache = caches.get(disk.file.id());
+        if (cache == null) {
+            cache = new PageCache(disk.file.duplicate());
+            caches.put(disk.file.id(), cache);
+        }
+        cache.load(position, position + size, mode == MapMode.READ_WRITE);
+        cache.users++;
+        if (mode == MapMode.READ_WRITE) {
+            scheduleCollection();
+        }
+        return new Mapping(cache, position, size);
+    }
+
+    private void register(long address, long size, MapMode mode, @Nullable Mapping mapping) {
+        byAddress.subMap(address, address + size).clear(); // the operating system reuses the addresses of earlier mappings
+        Map.Entry<Long, Mapping> before = byAddress.lowerEntry(address);
+        if (before != null && before.getKey() + before.getValue().size > address) {
+            byAddress.remove(before.getKey());
+        }
+        if (mapping != null && size > 0 && mode == MapMode.READ_WRITE) {
+            byAddress.put(address, mapping);
+        }
+    }
+
+    /** Lets the periodic writeback of the disk reach stores that the program never forces. */
+    private void scheduleCollection() {
+        if (!isCollectionScheduled) {
+            isCollectionScheduled = true;
+            files.services.after(COLLECT_NANOS, () -> {
+                isCollectionScheduled = false;
+                if (!caches.isEmpty()) {
+                    collectAll();
+                    scheduleCollection();
                 }
             });
         }
     }
 
-    /** Writes a buffer back that the program will not use any more. */
-    void unmapped(MappedByteBuffer buffer) throws IOException {
-        for (Mapping mapping : List.copyOf(writable)) {
-            if (mapping.shows(buffer)) {
-                files.run(mapping::writeBack);
-                writable.remove(mapping);
+    void collectAll() {
+        caches.values().forEach(cache -> cache.file.collect(0, Long.MAX_VALUE));
+    }
+
+    /** Makes the pages of a range of memory durable, as {@code msync} does. */
+    void force(long address, long length) throws IOException {
+        Map.Entry<Long, Mapping> entry = byAddress.floorEntry(address);
+        if (entry != null && address < entry.getKey() + entry.getValue().size && !entry.getValue().isUnmapped) {
+            Mapping mapping = entry.getValue();
+            long from = mapping.position + address - entry.getKey();
+            files.run(() -> mapping.cache.file.sync(from, from + length));
+        }
+    }
+
+    /** Syncs all mapped files. */
+    void forceAll() throws IOException {
+        files.run(() -> {
+            for (PageCache cache : caches.values()) {
+                cache.file.sync();
+            }
+        });
+    }
+
+    private void unmap(@Nullable Mapping mapping) {
+        if (mapping == null || mapping.isUnmapped) {
+            return;
+        }
+        mapping.isUnmapped = true;
+        if (--mapping.cache.users == 0 && caches.remove(mapping.cache.file.id(), mapping.cache)) {
+            try {
+                mapping.cache.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
 
-    /** Writes back all mappings, inside a call of the disk. */
-    void writeBack() throws IOException {
-        for (Mapping mapping : writable) {
-            mapping.writeBack();
+    /** Collects all stores and frees the memory, because the process has ended. */
+    void close() throws IOException {
+        for (PageCache cache : caches.values()) {
+            cache.close();
         }
-    }
-
-    /** Writes back all mappings of a file, inside a call of the disk. */
-    void writeBack(long file) throws IOException {
-        for (Mapping mapping : writable) {
-            if (mapping.file.id() == file) {
-                mapping.writeBack();
-            }
-        }
-    }
-
-    /** A buffer for a range of a file, of which the program has a view. */
-    private static final class Mapping {
-        final DiskFile file;
-        private final MappedByteBuffer view;
-        private final ByteBuffer memory;
-        private final long position;
-
-        /** A hash of each page as the file has it. */
-        private final long[] written;
-
-        Mapping(MappedByteBuffer view, ByteBuffer memory, DiskFile file, long position) {
-            this.view = view;
-            this.memory = memory;
-            this.file = file;
-            this.position = position;
-            written = new long[(memory.capacity() + PAGE - 1) / PAGE];
-            for (int page = 0; page < written.length; page++) {
-                written[page] = Mixer.hash(page(page));
-            }
-        }
-
-        @SuppressWarnings("ReferenceEquality") // buffers are equal if their bytes are
-        boolean shows(MappedByteBuffer buffer) {
-            return view == buffer;
-        }
-
-        /** Writes the pages that have changed since the last time, as far as the file still has them. */
-        void writeBack() throws IOException {
-            for (int page = 0; page < written.length; page++) {
-                byte[] bytes = page(page);
-                long hash = Mixer.hash(bytes);
-                if (hash != written[page]) {
-                    long from = position + (long) page * PAGE;
-                    int there = file.peek(from, ByteBuffer.allocate(bytes.length));
-                    ByteBuffer left = ByteBuffer.wrap(bytes, 0, there);
-                    while (left.hasRemaining()) {
-                        file.write(from + left.position(), left);
-                    }
-                    written[page] = hash;
-                }
-            }
-        }
-
-        private byte[] page(int page) {
-            byte[] bytes = new byte[Math.min(PAGE, memory.capacity() - page * PAGE)];
-            memory.get(page * PAGE, bytes);
-            return bytes;
-        }
+        caches.clear();
     }
 }

@@ -118,9 +118,6 @@ public final class OpenFile {
                 known.close();
             }
             files.locks.releaseAll(this);
-            if (mode.writable() && file instanceof DiskContent disk && files.mappings.has(disk.file.id())) {
-                files.run(() -> files.mappings.writeBack(disk.file.id()));
-            }
             file.close();
         }
     }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.file;
 
+import java.util.concurrent.locks.LockSupport;
+import java.nio.MappedByteBuffer;
 import java.io.IOException;
 
 /** The services that files need from their process, apart from the disk. The defaults suit code that runs without the agent. */
@@ -10,5 +12,27 @@ public interface ProcessServices {
     /** Runs a call outside the simulation: it reaches the real operating system, takes no simulated time and switches no threads. */
     default <T> T outside(IoCall<T> call) throws IOException {
         return call.run();
+    }
+
+    /** Returns the address of a mapping, or zero if it is unknown. */
+    default long address(MappedByteBuffer buffer) {
+        return 0;
+    }
+
+    /** Returns the buffer that the program gets for a real mapping. The action runs when the program unmaps it. */
+    default MappedByteBuffer expose(MappedByteBuffer real, Runnable unmapped) {
+        return real;
+    }
+
+    /** Runs an action after a delay, unless the process has ended by then. */
+    default void after(long nanos, Runnable action) {}
+
+    default long nanoTime() {
+        return System.nanoTime();
+    }
+
+    /** Wakes a parked thread of the process. */
+    default void unpark(Thread thread) {
+        LockSupport.unpark(thread);
     }
 }

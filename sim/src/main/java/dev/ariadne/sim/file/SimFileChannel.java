@@ -206,27 +206,37 @@ final class SimFileChannel extends FileChannel {
 
     @Override
     public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
+        checkArgument(size <= Integer.MAX_VALUE, "Size exceeds Integer.MAX_VALUE");
+        return map(mode, position, size, () -> open.files.mappings.buffer(open.file, mode, position, size));
+    }
+
+    Object mapSegment(MapMode mode, long position, long size, Object arena) throws IOException {
+        Objects.requireNonNull(arena, "Arena is null");
+        return map(mode, position, size, () -> open.files.mappings.segment(open.file, mode, position, size, arena));
+    }
+
+    private <T> T map(MapMode mode, long position, long size, IoCall<T> mapping) throws IOException {
         checkOpen();
+        Objects.requireNonNull(mode, "Mode is null");
         checkArgument(position >= 0, "Negative position");
         checkArgument(size >= 0, "Negative size");
-        checkArgument(size <= Integer.MAX_VALUE, "Size exceeds Integer.MAX_VALUE");
+        checkArgument(position + size >= 0, "Position + size overflow");
         if (mode != MapMode.READ_ONLY) {
             checkWritable();
         }
         checkReadable();
-        if (!(open.file instanceof DiskContent disk)) {
-            return call(() -> open.file.realChannel().map(mode, position, size));
+        if (mode != MapMode.READ_ONLY && mode != MapMode.READ_WRITE && mode != MapMode.PRIVATE) {
+            throw new IOException("map with mode MAP_SYNC unsupported");
         }
-        MappedByteBuffer mapped = call(() -> {
+        return call(() -> {
             if (open.file.size() < position + size) {
                 if (!open.mode.writable()) {
                     throw new IOException("Channel not open for writing - cannot extend file to required size");
                 }
                 open.file.truncate(position + size);
             }
-            return open.files.mappings.map(disk, position, (int) size, mode == MapMode.READ_WRITE);
+            return mapping.run();
         });
-        return mode == MapMode.READ_ONLY ? (MappedByteBuffer) mapped.asReadOnlyBuffer() : mapped;
     }
 
     // Locks.

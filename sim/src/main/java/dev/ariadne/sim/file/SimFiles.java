@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import java.nio.channels.FileChannel.MapMode;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.nio.file.InvalidPathException;
 import java.nio.channels.FileChannel;
@@ -241,18 +242,41 @@ public final class SimFiles {
 
     // Files that are mapped into memory.
 
-    /** Is told when a program forces a buffer; those that are no mapping of a file make no difference. */
+    /** Makes a range of mapped memory durable. It has no effect on memory that is not a shared mapping of a simulated file. */
+    public void force(long address, long length) throws IOException {
+        mappings.force(address, length);
+    }
+
+    /** Makes a mapped buffer durable. Without the agent its address is unknown, so all mapped files are synced. */
     public void forced(MappedByteBuffer buffer) throws IOException {
-        mappings.forced(buffer);
+        long address = services.address(buffer);
+        if (address == 0) {
+            mappings.forceAll();
+        } else {
+            mappings.force(address, buffer.capacity());
+        }
     }
 
-    /** Is told when a program frees a buffer, as some do with tricks; it need not be freed then. */
+    /** Collects the stores to a buffer that the program no longer uses. */
     public void unmapped(MappedByteBuffer buffer) throws IOException {
-        mappings.unmapped(buffer);
+        mappings.collectAll();
     }
 
-    /** Lets the files have what programs have put into mappings of them, inside a call of the disk: the page cache outlives a process. */
+    /** Turns all stores to mappings into unsynced writes. */
     public void writeBackMappings() throws IOException {
-        mappings.writeBack();
+        mappings.collectAll();
+    }
+
+    /** Maps a range of a file as a {@code MemorySegment}. */
+    public Object mapSegment(FileChannel channel, MapMode mode, long position, long size, Object arena) throws IOException {
+        if (channel instanceof SimFileChannel simulated) {
+            return simulated.mapSegment(mode, position, size, arena);
+        }
+        throw new UnsupportedOperationException();
+    }
+
+    /** Releases the mappings of a process that has ended. Their stores remain in the page cache. */
+    public void close() throws IOException {
+        mappings.close();
     }
 }

@@ -45,7 +45,7 @@ final class MachineFiles extends FileCalls {
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
         files = new SimFiles(
-                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices());
+                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices(host));
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (FileHandle stream : standard) {
@@ -184,7 +184,7 @@ final class MachineFiles extends FileCalls {
     /** What the operating system does for a process that ends in whatever way. */
     void writeBackMappings(SimDisk disk) {
         disk.aside(() -> {
-            files.writeBackMappings();
+            files.close();
             return this;
         });
     }
@@ -217,5 +217,15 @@ final class MachineFiles extends FileCalls {
     @Override
     public long installedMillis() {
         return SimFiles.INSTALLED_MILLIS;
+    }
+
+    @Override
+    public void force(long address, long length) throws IOException {
+        files.force(address, length);
+    }
+
+    @Override
+    public Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException {
+        return files.mapSegment(channel, mode, position, size, arena);
     }
 }

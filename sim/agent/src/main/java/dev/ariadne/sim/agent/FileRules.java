@@ -15,6 +15,7 @@ final class FileRules {
         file(rules);
         paths(rules);
         runtimeImage(rules);
+        mappings(rules);
     }
 
     private static void streams(Rules rules) {
@@ -122,8 +123,6 @@ final class FileRules {
         String path = "sun/nio/fs/UnixPath";
         rules.answer(path + ".toAbsolutePath()L" + path + ";", "FileHooks.toAbsolutePath");
         rules.answer(path + ".toRealPath([Ljava/nio/file/LinkOption;)Ljava/nio/file/Path;", "FileHooks.toRealPath");
-        rules.before("java/nio/MappedByteBuffer.force()Ljava/nio/MappedByteBuffer;", "FileHooks.force");
-        rules.before("java/nio/MappedByteBuffer.force(II)Ljava/nio/MappedByteBuffer;", "FileHooks.force");
     }
 
     /** The {@code jrt} file system has caches for the whole JVM, and reports the real time of the JDK's image. */
@@ -139,5 +138,14 @@ final class FileRules {
         for (String time : new String[] {"creationTime", "lastAccessTime", "lastModifiedTime"}) {
             rules.answer(jrt + "JrtFileAttributes." + time + "()Ljava/nio/file/attribute/FileTime;", "FileHooks.installationTime");
         }
+    }
+
+    private static void mappings(Rules rules) {
+        rules.answer("java/nio/MappedMemoryUtils.force(" + DESCRIPTOR + "JZJJ)V", "MappingHooks.force");
+        rules.answer("java/nio/MappedMemoryUtils.isLoaded(JZJ)Z", "MappingHooks.isLoaded");
+        rules.answer(
+                "java/nio/channels/FileChannel.map(Ljava/nio/channels/FileChannel$MapMode;JJLjava/lang/foreign/Arena;)"
+                        + "Ljava/lang/foreign/MemorySegment;",
+                "MappingHooks.mapSegment");
     }
 }

@@ -77,4 +77,10 @@ public abstract class FileCalls {
 
     /** Returns the modification time of the files of the JDK and the class path. */
     public abstract long installedMillis();
+
+    /** Makes a range of mapped memory durable. */
+    public abstract void force(long address, long length) throws IOException;
+
+    /** Maps a range of a file as a {@code MemorySegment} of an {@code Arena}. */
+    public abstract Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException;
 }

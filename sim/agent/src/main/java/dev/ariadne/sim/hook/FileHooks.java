@@ -21,7 +21,7 @@ public final class FileHooks {
 
     private FileHooks() {}
 
-    private static FileCalls files() {
+    static FileCalls files() {
         Guest guest = Guest.current();
         if (guest == null) {
             throw new IllegalStateException("no simulated thread");

@@ -1,0 +1,13 @@
+package dev.ariadne.sim.disk;
+
+/** Is notified of changes in one directory, like an inotify watch. */
+public interface DirectoryListener {
+    void created(String name);
+
+    void deleted(String name);
+
+    void modified(String name);
+
+    /** Reports that the directory itself was deleted. */
+    void removed();
+}

@@ -1,0 +1,18 @@
+package dev.ariadne.sim.disk;
+
+import java.nio.ByteBuffer;
+
+/** Memory that shows a mapped file. It has the bytes of the file, except where a program has stored bytes that are not yet collected. */
+public interface SharedMemory {
+    /** Copies a range of the file into memory, because the file has changed there. */
+    void refresh(long from, long to);
+
+    /** Reports the pages of a range in which memory differs from the file. */
+    void collect(long from, long to, Pages dirty);
+
+    /** Receives dirty pages. */
+    @FunctionalInterface
+    interface Pages {
+        void add(long position, ByteBuffer page);
+    }
+}

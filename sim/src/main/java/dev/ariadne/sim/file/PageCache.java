@@ -1,0 +1,131 @@
+package dev.ariadne.sim.file;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import dev.ariadne.sim.disk.DiskFile;
+import dev.ariadne.sim.disk.SharedMemory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The memory that all mappings of one simulated file share. It is an unlinked, sparse, real file, because only the operating system can
+ * show the same bytes at several addresses. All methods run outside the simulation.
+ */
+final class PageCache implements SharedMemory {
+    private static final int PAGE = 4096;
+
+    /** Windows begin and end at multiples of this size, so that many small mappings need few windows. */
+    private static final long ALIGNMENT = 1 << 20;
+
+    private static final long WINDOW_MAX = 1 << 30;
+
+    final DiskFile file;
+    final FileChannel channel;
+
+    /** The number of mappings that the program has not unmapped. */
+    int users;
+
+    /** This cache's own mappings of the loaded ranges, by position. */
+    private final TreeMap<Long, ByteBuffer> windows = new TreeMap<>();
+
+    private final RangeSet<Long> loaded = TreeRangeSet.create();
+    private final RangeSet<Long> writable = TreeRangeSet.create();
+    private final ByteBuffer page = ByteBuffer.allocate(PAGE);
+
+    PageCache(DiskFile file) throws IOException {
+        this.file = file;
+        channel = FileChannel.open(
+                Files.createTempFile("ariadne-mapping", null),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+        file.share(this);
+    }
+
+    /** Prepares a range for a mapping. */
+    void load(long from, long to, boolean isWritable) throws IOException {
+        Range<Long> aligned = Range.closedOpen(from & -ALIGNMENT, (to + ALIGNMENT - 1) & -ALIGNMENT);
+        for (Range<Long> missing : List.copyOf(loaded.complement().subRangeSet(aligned).asRanges())) {
+            for (long start = missing.lowerEndpoint(); start < missing.upperEndpoint(); start += WINDOW_MAX) {
+                long size = Math.min(WINDOW_MAX, missing.upperEndpoint() - start);
+                windows.put(start, channel.map(MapMode.READ_WRITE, start, size));
+            }
+            loaded.add(missing);
+            forEachPage(loaded, missing.lowerEndpoint(), missing.upperEndpoint(), (position, memory) -> {
+                if (!file.isHole(position)) {
+                    memory.put(expected(position, memory.remaining()));
+                }
+            });
+        }
+        if (isWritable) {
+            writable.add(Range.closedOpen(from, to));
+        }
+    }
+
+    @Override
+    public void refresh(long from, long to) {
+        forEachPage(loaded, from, to, (position, memory) -> {
+            ByteBuffer expected = expected(position, memory.remaining());
+            if (!memory.equals(expected)) { // writing zeros over a hole would allocate real disk space
+                memory.put(expected);
+            }
+        });
+    }
+
+    @Override
+    public void collect(long from, long to, Pages dirty) {
+        forEachPage(writable, from, to, (position, memory) -> {
+            if (!memory.equals(expected(position, memory.remaining()))) {
+                dirty.add(position, memory);
+            }
+        });
+    }
+
+    /** Returns the bytes that the simulated file has at a position, with zeros beyond its end. */
+    private ByteBuffer expected(long position, int length) {
+        try {
+            int count = file.peek(position, page.clear().limit(length));
+            Arrays.fill(page.array(), count, length, (byte) 0);
+            return page.rewind();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void forEachPage(RangeSet<Long> within, long from, long to, Pages action) {
+        if (from >= to) {
+            return;
+        }
+        for (Range<Long> range : within.subRangeSet(Range.closedOpen(from, to)).asRanges()) {
+            long end = range.upperEndpoint();
+            for (long at = range.lowerEndpoint(); at < end; ) {
+                Map.Entry<Long, ByteBuffer> window = windows.floorEntry(at);
+                int length = (int) Math.min(end - at, PAGE - at % PAGE);
+                action.add(at, window.getValue().slice((int) (at - window.getKey()), length));
+                at += length;
+            }
+        }
+    }
+
+    /** Collects the last stores and frees the memory. A buffer that is still used afterwards reads zeros and does not crash the JVM. */
+    void close() throws IOException {
+        try (channel) {
+            file.collect(0, Long.MAX_VALUE);
+            file.share(null);
+            long size = channel.size();
+            if (size > 0) {
+                channel.truncate(0).write(ByteBuffer.allocate(1), size - 1);
+            }
+        }
+    }
+}
