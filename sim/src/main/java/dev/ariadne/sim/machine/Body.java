@@ -1,15 +1,14 @@
 package dev.ariadne.sim.machine;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Method;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What the first thread of a process does. */
 interface Body {
     void run(ProgramSpace space) throws Throwable;
 
-    /** Returns the main class and its arguments, as in the property {@code sun.java.command}. */
-    String command();
+    /** Returns the main class and its arguments. */
+    List<String> command();
 
     /** The classes that it runs with. */
     ProgramSpace takeSpace(ProgramSource program);
@@ -26,15 +25,13 @@ interface Body {
     record Main(String className, List<String> arguments) implements Body {
         @Override
         public void run(ProgramSpace space) throws Throwable {
-            Method main = space.loadClass(className).getMethod("main", String[].class);
-            main.setAccessible(true);
-            // A method handle leaves nothing on the stack, which reflection does in one way or another.
-            MethodHandles.lookup().unreflect(main).invoke(arguments.toArray(String[]::new));
+            // Unlike reflection, a method handle adds no frames to stack traces.
+            MainMethod.find(className, space).invoke(arguments.toArray(String[]::new));
         }
 
         @Override
-        public String command() {
-            return arguments.isEmpty() ? className : className + " " + String.join(" ", arguments);
+        public List<String> command() {
+            return Stream.concat(Stream.of(className), arguments.stream()).toList();
         }
 
         @Override
@@ -74,8 +71,8 @@ interface Body {
         }
 
         @Override
-        public String command() {
-            return task.getClass().getNestHost().getName();
+        public List<String> command() {
+            return List.of(task.getClass().getNestHost().getName());
         }
 
         @Override

@@ -1,27 +1,93 @@
 package dev.ariadne.sim.machine;
 
-import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** What goes wrong in a process so that its run ends, told in a sentence. Only the first such thing counts. */
+/** Turns what goes wrong in a process into a failure of the run. Only the first failure of a process is reported. */
 final class Failures {
+    /** Bounds the search through an exception's causes, which can form a cycle. */
+    private static final int CAUSES_MAX = 100;
+
     private final ThreadedHost host;
     private final String machine;
     private boolean hasFailed;
+
+    /** A failure that has not been thrown yet. Its event is lost if the process is killed or the test ends first. */
+    private @Nullable MachineFailure pending;
+
+    /** Failed assertions that futures have stored and that the program has not retrieved. */
+    private final List<Captured> captured = new ArrayList<>();
+
+    private record Captured(String thread, Throwable assertion) {}
 
     Failures(ThreadedHost host, String machine) {
         this.host = host;
         this.machine = machine;
     }
 
+    /** Returns an exception followed by its causes. */
+    static List<Throwable> chain(Throwable thrown) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable next = thrown; next != null && chain.size() < CAUSES_MAX; next = next.getCause()) {
+            chain.add(next);
+        }
+        return chain;
+    }
+
+    /** Returns the innermost {@link AssertionError} among an exception and its causes, or null. */
+    static @Nullable Throwable assertion(Throwable thrown) {
+        Throwable found = null;
+        for (Throwable cause : chain(thrown)) {
+            found = cause instanceof AssertionError ? cause : found;
+        }
+        return found;
+    }
+
+    /** Describes an exception and its root cause. */
+    static String describe(Throwable thrown) {
+        Throwable root = Iterables.getLast(chain(thrown));
+        return root == thrown ? thrown.toString() : thrown + ", caused by " + root;
+    }
+
     void uncaught(SimThread thread, Throwable thrown) {
-        Throwable innermost = Throwables.getRootCause(thrown);
-        String cause = innermost == thrown ? "" : ", caused by " + innermost;
-        fail(new MachineFailure(machine + ", thread " + thread + ": " + thrown + cause, thrown));
+        fail(new MachineFailure(machine + ", thread " + thread + ": " + describe(thrown), thrown));
+    }
+
+    void cannotLaunch(Throwable reason) {
+        fail(new MachineFailure(machine + ": " + reason.getMessage(), reason));
+    }
+
+    void captured(SimThread thread, Throwable thrown) {
+        Throwable assertion = assertion(thrown);
+        if (assertion != null && captured.stream().noneMatch(other -> other.assertion == assertion)) {
+            captured.add(new Captured(thread.toString(), assertion));
+        }
+    }
+
+    void retrieved(Throwable thrown) {
+        if (!captured.isEmpty()) {
+            Throwable assertion = assertion(thrown);
+            captured.removeIf(other -> other.assertion == assertion);
+        }
+    }
+
+    /** Returns a failure that the run has not seen yet, or null. */
+    @Nullable
+    MachineFailure unreported() {
+        if (pending != null || captured.isEmpty()) {
+            return pending;
+        }
+        Captured first = captured.get(0);
+        return new MachineFailure(
+                machine + ", thread " + first.thread + ": " + first.assertion + " at " + Stacks.place(first.assertion)
+                        + ", in a task whose result was never retrieved",
+                first.assertion);
     }
 
     void refuse(String call, String remedy, ClassLoader classes) {
@@ -52,7 +118,9 @@ final class Failures {
     private void fail(MachineFailure failure) {
         if (!hasFailed) {
             hasFailed = true;
+            pending = failure;
             host.later(0, "fail", () -> {
+                pending = null;
                 throw failure;
             });
         }

@@ -1,11 +1,14 @@
 package dev.ariadne.sim.machine;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.base.Splitter;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +28,11 @@ public final class Machine {
     private final Map<String, String> environment = new TreeMap<>();
     private final Map<String, String> properties = new TreeMap<>();
     private Consumer<String> reader = line -> {};
+    private final List<String> allowedNativeCode = new ArrayList<>();
     private @Nullable Body body;
+
+    /** The first failure of a process of this machine that has not ended the run yet. */
+    private @Nullable MachineFailure unreported;
 
     Machine(Machines machines, int id, String name) {
         this.machines = machines;
@@ -59,6 +66,18 @@ public final class Machine {
     /** Sets a system property, from the next start on. */
     public Machine property(String property, String value) {
         properties.put(property, value);
+        return this;
+    }
+
+    /**
+     * Allows native code from the next start on, in addition to zstd-jni, snappy-java and lz4-java. Allow only code that computes: native I/O,
+     * clocks and threads bypass the simulation. The system property {@code sim.native} holds a comma-separated list for all machines.
+     *
+     * @param name a part of a library's file name, such as {@code brotli}, or the name of a function for foreign calls
+     */
+    public Machine allowNative(String name) {
+        checkArgument(!name.isBlank(), "the name of a native library or function must not be blank");
+        allowedNativeCode.add(name);
         return this;
     }
 
@@ -198,6 +217,25 @@ public final class Machine {
         Body runs = body;
         checkState(runs != null, "machine %s has nothing to run", name);
         return runs;
+    }
+
+    List<String> allowedNativeCode() {
+        List<String> all = new ArrayList<>(allowedNativeCode);
+        all.addAll(Splitter.on(',').trimResults().omitEmptyStrings().splitToList(System.getProperty("sim.native", "")));
+        return all;
+    }
+
+    /** Keeps a failure beyond the end of its process, so that a crash does not hide it. */
+    void keep(@Nullable MachineFailure failure) {
+        if (unreported == null) {
+            unreported = failure;
+        }
+    }
+
+    void throwUnreported() {
+        if (unreported != null) {
+            throw unreported;
+        }
     }
 
     void printed(String line) {

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.machine;
 
-import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
+import dev.ariadne.sim.hook.CommonPoolHooks;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.hook.ThreadGroupHooks;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.ThreadedHost;
@@ -20,6 +22,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
@@ -48,6 +51,8 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final Map<String, @Nullable Object> statics = new TreeMap<>();
     private final IdentityHashes hashes;
     private final long salt;
+    private final long startEpochMillis;
+    private final List<String> allowedNativeCode;
     private final MachineFiles files;
     private final Map<String, String> environment;
     private Properties properties;
@@ -59,6 +64,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     /** Set once the process is on its way out. */
     private @Nullable String exit;
 
+    private boolean awaitsHooks;
     private boolean isOver;
 
     private @Nullable SimThread main;
@@ -76,7 +82,9 @@ final class MachineProcess implements Booted, ThreadOwner {
         space = body.takeSpace(program.source());
         sockets = new Sockets(host, machine.machines().names());
         failures = new Failures(host, machine.name());
-        group = new ThreadGroup(machine.name());
+        group = ThreadGroupHooks.createMainGroup();
+        allowedNativeCode = machine.allowedNativeCode();
+        startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
         properties = SystemProperties.of(body.command(), machine.properties());
         environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
         for (String locale : List.of("defaultLocale", "defaultDisplayLocale", "defaultFormatLocale")) {
@@ -147,6 +155,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (!isOver) {
             isOver = true;
             threads.end();
+            machine.keep(failures.unreported());
             files.writeBackMappings(host.disk());
             body.giveBack(space);
         }
@@ -164,8 +173,12 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (exit == null) {
             exit = "exit " + status;
             List<Thread> hooks = runsHooks ? List.copyOf(shutdownHooks) : List.of();
-            host.later(0, "exit", () -> hooks.forEach(threads::start));
+            host.later(0, "exit", () -> hooks.stream().filter(hook -> Guest.of(hook) == null).forEach(threads::start));
             host.later(0, "exit", this::haltOnceOver);
+            awaitsHooks = runsHooks;
+        } else if (!runsHooks && awaitsHooks) { // Runtime.halt does not wait for a shutdown in progress
+            exit = "exit " + status;
+            awaitsHooks = false;
         }
     }
 
@@ -176,7 +189,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     }
 
     private void haltOnceOver() {
-        if (shutdownHooks.stream().anyMatch(hook -> Guest.of(hook) instanceof SimThread thread && thread.isAlive())) {
+        if (awaitsHooks && shutdownHooks.stream().anyMatch(hook -> Guest.of(hook) instanceof SimThread thread && thread.isAlive())) {
             host.later(1_000_000, "exit", this::haltOnceOver);
         } else {
             files.deleteOnExit();
@@ -199,6 +212,9 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (exit != null) {
             throw new IllegalStateException("Shutdown in progress");
         }
+        if (hook.isAlive()) {
+            throw new IllegalArgumentException("Hook already running");
+        }
         if (shutdownHooks.contains(hook)) {
             throw new IllegalArgumentException("Hook previously registered");
         }
@@ -207,14 +223,21 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public boolean removeShutdownHook(Thread hook) {
-        return shutdownHooks.remove(hook);
+        if (exit != null) {
+            throw new IllegalStateException("Shutdown in progress");
+        }
+        return shutdownHooks.remove(Objects.requireNonNull(hook));
     }
 
     // What goes wrong.
 
     @Override
     public boolean uncaught(SimThread thread, Throwable thrown) {
-        if (body.mustSucceed()) {
+        if (thrown instanceof MainMethod.LaunchError) {
+            failures.cannotLaunch(thrown);
+            return false;
+        }
+        if (body.mustSucceed() || Failures.assertion(thrown) != null) {
             failures.uncaught(thread, thrown);
             return false;
         }
@@ -222,11 +245,23 @@ final class MachineProcess implements Booted, ThreadOwner {
             status = 1;
         }
         host.trace().record(host.worldNow(), "uncaught", host.id(), host.id(), 0, thread + ": " + thrown);
-        Throwable innermost = Throwables.getRootCause(thrown);
+        Throwable innermost = Iterables.getLast(Failures.chain(thrown));
         if (innermost != thrown) {
             host.trace().tell(host.worldNow(), "cause", host.id(), host.id(), innermost.toString());
         }
+        warn("uncaught exception in thread " + thread.thread().getName() + ": " + Failures.describe(thrown) + " at "
+                + Stacks.place(innermost));
         return true;
+    }
+
+    @Override
+    public void captured(SimThread thread, Throwable thrown) {
+        failures.captured(thread, thrown);
+    }
+
+    @Override
+    public void retrieved(Throwable thrown) {
+        failures.retrieved(thrown);
     }
 
     @Override
@@ -253,6 +288,8 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     /** Hears that the test is over: what it ran here can no longer be woken by it. */
     void testIsOver() {
+        machine.keep(failures.unreported());
+        machine.throwUnreported();
         List<SimThread> waiting = waitingForGood();
         if (main != null && waiting.contains(main)) {
             throw failures.stuckError(waiting);
@@ -293,20 +330,31 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public ForkJoinPool commonPool() {
-        ForkJoinPool pool = commonPool;
-        if (pool == null) {
-            pool = new ForkJoinPool(
-                    PROCESSORS,
-                    of -> {
-                        var worker = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(of);
-                        worker.setContextClassLoader(space);
-                        return worker;
-                    },
-                    null,
-                    false);
-            commonPool = pool;
+        if (commonPool == null) {
+            ForkJoinPool created = CommonPoolHooks.create(); // may run the program's thread factory, and so switch threads
+            commonPool = Objects.requireNonNullElse(commonPool, created);
         }
-        return pool;
+        return commonPool;
+    }
+
+    @Override
+    public ThreadGroup mainGroup() {
+        return group;
+    }
+
+    @Override
+    public List<String> command() {
+        return body.command();
+    }
+
+    @Override
+    public List<String> allowedNativeCode() {
+        return allowedNativeCode;
+    }
+
+    @Override
+    public long startEpochMillis() {
+        return startEpochMillis;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.collect.ImmutableMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -88,10 +89,10 @@ final class SystemProperties {
      * @param command the main class and its arguments
      * @param overrides the properties that the test has set
      */
-    static Properties of(String command, Map<String, String> overrides) {
+    static Properties of(List<String> command, Map<String, String> overrides) {
         Properties all = new Properties();
         STANDARD.forEach(all::setProperty);
-        all.setProperty("sun.java.command", command);
+        all.setProperty("sun.java.command", String.join(" ", command));
         overrides.forEach(all::setProperty);
         return all;
     }

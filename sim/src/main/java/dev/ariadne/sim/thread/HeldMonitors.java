@@ -1,6 +1,7 @@
 package dev.ariadne.sim.thread;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,16 @@ final class HeldMonitors {
     /** Whether the JVM keeps others out of one that it has entered by itself. */
     boolean isAnyByJvm() {
         return enteredByJvm > 0;
+    }
+
+    /** Appends the objects that the list does not contain yet. */
+    void addTo(List<Object> objects) {
+        for (int i = 0; i < size; i++) {
+            Object object = Objects.requireNonNull(held[i]);
+            if (objects.stream().noneMatch(other -> other == object)) {
+                objects.add(object);
+            }
+        }
     }
 
     boolean holds(Object object) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class Monitors {
     private @Nullable Monitor[] table = new @Nullable Monitor[64];
 
     private int size;
+    private long acquisitions;
 
     private final class Monitor {
         final Object object;
@@ -34,6 +36,9 @@ public final class Monitors {
         SimThread owner;
 
         int entered;
+
+        /** Orders the monitors of one owner by the time of their acquisition. */
+        long acquisition;
 
         /** Those who want to enter, in order. */
         final ArrayDeque<SimThread> entering = new ArrayDeque<>(0);
@@ -86,6 +91,7 @@ public final class Monitors {
         }
         monitor.owner = thread;
         monitor.entered = times;
+        monitor.acquisition = ++acquisitions;
     }
 
     /** Lines a thread up for a monitor that another one holds. */
@@ -174,6 +180,46 @@ public final class Monitors {
     boolean holds(SimThread thread, Object object) {
         Monitor monitor = find(object);
         return monitor != null && monitor.owner == thread;
+    }
+
+    /** Like {@link #holds}, but does not assign an identity hash to the object. */
+    boolean holdsWithoutHash(SimThread thread, Object object) {
+        Monitor monitor = scan(object);
+        return monitor != null && monitor.owner == thread;
+    }
+
+    /** Notifies all threads that wait on a thread object, as the JVM does when that thread ends. */
+    void notifyEnded(Thread ended) {
+        Monitor monitor = scan(ended);
+        while (monitor != null && !monitor.waiting.isEmpty()) {
+            monitor.waiting.remove(0).wake();
+        }
+    }
+
+    private @Nullable Monitor scan(Object object) {
+        for (int i = 0; size > 0 && i < table.length; i++) {
+            Monitor monitor = table[i];
+            if (monitor != null && monitor.object == object) {
+                return monitor;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the object whose monitor a thread waits to enter, or null. */
+    static @Nullable Object wantedBy(SimThread thread) {
+        return thread.waitsFor instanceof Monitor monitor ? monitor.object : null;
+    }
+
+    /** Returns a new list of the objects whose monitors a thread holds, outermost first. */
+    List<Object> heldBy(SimThread thread) {
+        TreeMap<Long, Object> held = new TreeMap<>();
+        for (Monitor monitor : table) {
+            if (monitor != null && monitor.owner == thread) {
+                held.put(monitor.acquisition, monitor.object);
+            }
+        }
+        return new ArrayList<>(held.values());
     }
 
     void await(SimThread thread, Object object, long nanos) throws InterruptedException {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.Supplier;
@@ -69,7 +70,17 @@ public final class SimThread extends Guest {
     /** What made it ready to go on, for a trace that keeps a chronicle. */
     int cause;
 
-    private boolean isTimed;
+    /** The state that the program sees while this thread waits. As on a JVM, waiting for I/O counts as running. */
+    private Thread.State waitState = Thread.State.RUNNABLE;
+
+    /** The object on which this thread is in {@code Object.wait}. */
+    private @Nullable Object waitsOn;
+
+    private final WaitStatistics blocked = new WaitStatistics();
+    private final WaitStatistics waited = new WaitStatistics();
+    private long cpuNanos;
+    private @Nullable Throwable lastUncaught;
+
     private boolean timedOut;
     private volatile boolean killed;
     private int thrown;
@@ -305,9 +316,17 @@ public final class SimThread extends Guest {
         state = State.WAITING;
         wakesOnInterrupt = isInterruptible;
         timedOut = false;
-        isTimed = nanos != Long.MAX_VALUE;
+        WaitStatistics statistics =
+                Monitors.wantedBy(this) != null ? blocked : waitState == Thread.State.RUNNABLE ? null : waited;
+        if (statistics != null) {
+            statistics.begin(threads.host.now());
+        }
         Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, nanos), this::timeOut);
         pause();
+        if (statistics != null) {
+            statistics.end(threads.host.now());
+        }
+        waitState = Thread.State.RUNNABLE;
         wakesOnInterrupt = false;
         if (timer != null) {
             timer.cancel();
@@ -327,6 +346,16 @@ public final class SimThread extends Guest {
     /** Whether it waits, without an end in sight, for what only another thread of its process can do. */
     boolean dependsOnThreads() {
         return dependsOnThreads;
+    }
+
+    /** Makes the next wait appear as {@code WAITING} or {@code TIMED_WAITING}. */
+    void showWaiting(boolean isTimed) {
+        waitState = isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
+    }
+
+    /** Returns the time of the local clock after a delay, or {@link Long#MAX_VALUE} if the delay is practically infinite. */
+    private long deadline(long nanos) {
+        return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : threads.host.now() + nanos;
     }
 
     private void timeOut() {
@@ -367,31 +396,40 @@ public final class SimThread extends Guest {
     @Override
     public void turns() {
         isTurning = true;
+        useProcessor(TURNS_NANOS);
         waitFor(TURNS_NANOS, false);
         isTurning = false;
     }
 
     @Override
     public void sleep(long nanos) throws InterruptedException {
-        checkInterrupt();
-        long until = nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : threads.host.now() + nanos;
+        checkSleepInterrupt();
+        long until = deadline(nanos);
         do {
-            waitFor(until - threads.host.now(), true);
-            checkInterrupt();
+            showWaiting(true);
+            waitFor(until == Long.MAX_VALUE ? Long.MAX_VALUE / 2 : until - threads.host.now(), true);
+            checkSleepInterrupt();
         } while (threads.host.now() < until);
+    }
+
+    private void checkSleepInterrupt() throws InterruptedException {
+        if (clearInterrupt()) {
+            throw new InterruptedException("sleep interrupted");
+        }
     }
 
     @Override
     public void park(long nanos) {
-        parkFor(nanos == 0 ? Long.MAX_VALUE : nanos);
+        parkFor(nanos == 0 ? Long.MAX_VALUE : nanos, nanos != 0);
     }
 
     @Override
     public void parkUntil(long epochMillis) {
-        parkFor(Math.max(1, epochMillis * 1_000_000 - epochNanos()));
+        long until = TimeUnit.MILLISECONDS.toNanos(Math.max(0, epochMillis));
+        parkFor(Math.max(1, until - epochNanos()), true);
     }
 
-    private void parkFor(long nanos) {
+    private void parkFor(long nanos, boolean isTimed) {
         checkAlive();
         if (threads.monitors.isLockedOutside(this)) {
             Baton.rest();
@@ -401,6 +439,7 @@ public final class SimThread extends Guest {
             if (nanos == Long.MAX_VALUE) {
                 threads.monitors.checkLocks(this);
             }
+            showWaiting(isTimed);
             waitForThreads(nanos, true);
             waitsFor = null;
         } else {
@@ -481,6 +520,9 @@ public final class SimThread extends Guest {
             state = State.ENDED;
             threads.ended(this);
             joiners.forEach(SimThread::wake);
+            if (!killed) {
+                threads.monitors.notifyEnded(thread);
+            }
             if (continuation == null) {
                 giveWay(); // or else its carrier does
             }
@@ -541,7 +583,7 @@ public final class SimThread extends Guest {
         if (waitsFor != null && !(waitsFor instanceof AbstractOwnableSynchronizer)) {
             return Thread.State.BLOCKED;
         }
-        return isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
+        return waitState;
     }
 
     @Override
@@ -551,20 +593,33 @@ public final class SimThread extends Guest {
 
     @Override
     public void join(Guest other, long nanos) throws InterruptedException {
-        checkInterrupt();
         SimThread awaited = (SimThread) other;
-        long until = nanos == 0 ? Long.MAX_VALUE : threads.host.now() + nanos;
+        long until = nanos == 0 ? Long.MAX_VALUE : deadline(nanos);
         while (awaited.isAlive() && threads.host.now() < until) {
-            awaited.joiners.add(this);
-            waitForThreads(until == Long.MAX_VALUE ? until : until - threads.host.now(), true);
-            awaited.joiners.remove(this);
             checkInterrupt();
+            long left = until == Long.MAX_VALUE ? until : until - threads.host.now();
+            if (threads.monitors.holdsWithoutHash(this, awaited.thread)) {
+                await(awaited.thread, nanos == 0 ? 0 : left); // as on a JVM, joining releases the thread's monitor
+            } else {
+                awaited.joiners.add(this);
+                showWaiting(nanos != 0);
+                waitForThreads(left, true);
+                awaited.joiners.remove(this);
+                checkInterrupt();
+            }
         }
     }
 
     @Override
     public boolean uncaught(Throwable exception) {
-        return !killed && simulate(() -> threads.owner.uncaught(this, exception));
+        if (killed) {
+            return false;
+        }
+        if (exception == lastUncaught) {
+            return true; // a handler has passed it on to the thread group
+        }
+        lastUncaught = exception;
+        return simulate(() -> threads.owner.uncaught(this, exception));
     }
 
     // Monitors.
@@ -623,10 +678,14 @@ public final class SimThread extends Guest {
         jdkMonitors.tell();
         int shared = threads.shared.leaveAll(this, monitor);
         without = Thread.holdsLock(monitor) ? monitor : null;
+        waitsOn = monitor;
         try {
+            showWaiting(nanos != 0);
             threads.monitors.await(this, monitor, nanos == 0 ? Long.MAX_VALUE : nanos);
             threads.shared.enterAgain(this, monitor, shared);
         } finally {
+            waitState = Thread.State.RUNNABLE;
+            waitsOn = null;
             without = null;
         }
     }
@@ -691,7 +750,7 @@ public final class SimThread extends Guest {
 
     @Override
     public ForkJoinPool commonPool() {
-        return simulate(threads.owner::commonPool);
+        return threads.owner.commonPool();
     }
 
     @Override
@@ -817,6 +876,112 @@ public final class SimThread extends Guest {
     @Override
     public void output(boolean isError, PrintStream replaced) {
         threads.owner.output(isError, replaced);
+    }
+
+    // Diagnostics.
+
+    @Override
+    public void captured(Throwable thrown) {
+        simulate(() -> threads.owner.captured(this, thrown));
+    }
+
+    @Override
+    public void retrieved(Throwable thrown) {
+        simulate(() -> threads.owner.retrieved(thrown));
+    }
+
+    @Override
+    public ThreadGroup mainGroup() {
+        return threads.owner.mainGroup();
+    }
+
+    @Override
+    public void note(String kind, String text) {
+        simulate(() -> threads.host.trace().tell(threads.host.worldNow(), kind, threads.host.id(), threads.host.id(), text));
+    }
+
+    @Override
+    public List<String> command() {
+        return threads.owner.command();
+    }
+
+    @Override
+    public List<String> allowedNativeCode() {
+        return threads.owner.allowedNativeCode();
+    }
+
+    @Override
+    public @Nullable Object awaitedMonitor() {
+        Object entering = Monitors.wantedBy(this);
+        return entering == null ? waitsOn : entering;
+    }
+
+    @Override
+    public List<Object> heldMonitors() {
+        List<Object> held = threads.monitors.heldBy(this);
+        jdkMonitors.addTo(held);
+        return held;
+    }
+
+    @Override
+    public long blockedCount() {
+        return blocked.count();
+    }
+
+    @Override
+    public long blockedNanos() {
+        return blocked.nanos(threads.host.now());
+    }
+
+    @Override
+    public long waitedCount() {
+        return waited.count();
+    }
+
+    @Override
+    public long waitedNanos() {
+        return waited.nanos(threads.host.now());
+    }
+
+    @Override
+    public long cpuNanos() {
+        return cpuNanos;
+    }
+
+    @Override
+    public long processCpuNanos() {
+        return threads.cpuNanos;
+    }
+
+    @Override
+    public long startedThreads() {
+        return threads.started();
+    }
+
+    @Override
+    public int peakThreads() {
+        return threads.peak();
+    }
+
+    @Override
+    public void resetPeakThreads() {
+        threads.resetPeak();
+    }
+
+    @Override
+    public long uptimeNanos() {
+        return threads.host.now() - threads.startNanos;
+    }
+
+    @Override
+    public long startEpochMillis() {
+        return threads.owner.startEpochMillis();
+    }
+
+    /** Accounts for simulated processor time. */
+    void useProcessor(long nanos) {
+        cpuNanos += nanos;
+        threads.cpuNanos += nanos;
     }
 
     /** Runs the simulation's own code on whatever thread this is; hooks leave it alone. */

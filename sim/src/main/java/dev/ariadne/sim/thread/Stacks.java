@@ -37,9 +37,17 @@ public final class Stacks {
         return frame.getModuleName() == null && !frame.getClassName().startsWith("dev.ariadne.sim.");
     }
 
+    /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */
+    public static String place(Throwable thrown) {
+        return place(plain(thrown.getStackTrace()));
+    }
+
     /** The line of the program that a thread is at, or else that of the JDK. */
     public static String place(Thread thread) {
-        StackTraceElement[] stack = of(thread);
+        return place(of(thread));
+    }
+
+    private static String place(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> frame.getModuleName() == null)
                 .findFirst()

@@ -6,6 +6,7 @@ import dev.ariadne.sim.hook.NetCalls;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -62,6 +63,32 @@ public interface ThreadOwner {
     /** See {@link Guest#systemLoader}. */
     default ClassLoader systemLoader() {
         return ClassLoader.getSystemClassLoader();
+    }
+
+    /** See {@link Guest#captured}. */
+    default void captured(SimThread thread, Throwable thrown) {}
+
+    /** See {@link Guest#retrieved}. */
+    default void retrieved(Throwable thrown) {}
+
+    /** See {@link Guest#mainGroup}. */
+    default ThreadGroup mainGroup() {
+        return Objects.requireNonNull(Thread.currentThread().getThreadGroup());
+    }
+
+    /** See {@link Guest#command}. */
+    default List<String> command() {
+        return List.of(name());
+    }
+
+    /** See {@link Guest#allowedNativeCode}. */
+    default List<String> allowedNativeCode() {
+        return List.of();
+    }
+
+    /** See {@link Guest#startEpochMillis}. */
+    default long startEpochMillis() {
+        return 0;
     }
 
     NetCalls net();

@@ -55,6 +55,13 @@ public final class Threads {
 
     private long lastReading = Long.MIN_VALUE;
     private int started;
+    private int peak;
+
+    /** The time of the local monotonic clock at which the process started. */
+    final long startNanos;
+
+    /** The simulated processor time of all threads. */
+    long cpuNanos;
 
     /**
      * @param owner what threads ask that is not about threads
@@ -66,6 +73,7 @@ public final class Threads {
         this.owner = owner;
         this.shared = shared;
         this.relay = relay;
+        startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
         choice = host.draws("thread.choice");
         preemption = host.draws("thread.preemption");
@@ -83,8 +91,21 @@ public final class Threads {
         SimThread simulated = new SimThread(this, thread, ++started);
         simulated.settle(thread);
         all.add(simulated);
+        peak = Math.max(peak, all.size());
         makeReady(simulated);
         return simulated;
+    }
+
+    int started() {
+        return started;
+    }
+
+    int peak() {
+        return peak;
+    }
+
+    void resetPeak() {
+        peak = all.size();
     }
 
     /** Whether other threads belong to the same run, and not to another one in the same JVM. */
@@ -143,6 +164,7 @@ public final class Threads {
         readings = 0;
         verify(running == null, "%s runs, %s cannot", running, next);
         running = next;
+        next.useProcessor(SLICE_NANOS);
         if (next.takesTurn()) {
             relay.turn(next);
         } else {
@@ -181,6 +203,7 @@ public final class Threads {
 
     /** The local monotonic clock, which goes on a little with every look. */
     long nanoTime(SimThread thread) {
+        thread.useProcessor(READING_NANOS);
         if (++readings > READINGS_MAX) {
             thread.yieldNow();
         }

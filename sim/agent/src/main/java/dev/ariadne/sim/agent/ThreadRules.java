@@ -1,6 +1,8 @@
 package dev.ariadne.sim.agent;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Rules for threads and for the executors that the JDK shares between all threads. */
 final class ThreadRules {
@@ -8,6 +10,8 @@ final class ThreadRules {
 
     static void add(Rules rules) {
         threads(rules);
+        groups(rules);
+        failures(rules);
         processors(rules);
         executors(rules);
     }
@@ -15,8 +19,6 @@ final class ThreadRules {
     private static void threads(Rules rules) {
         rules.before("java/lang/Thread.start()V", "ThreadHooks.starts");
         rules.before("java/lang/Thread.start(Ljdk/internal/vm/ThreadContainer;)V", "ThreadHooks.starts");
-        rules.leaveOut(
-                "java/lang/Thread.dispatchUncaughtException(Ljava/lang/Throwable;)V", "ThreadHooks.isUncaughtSettled");
         rules.before("java/lang/Thread.exit()V", "ThreadHooks.ending");
         rules.after("java/lang/Thread.exit()V", "ThreadHooks.ends");
         rules.answer("java/lang/Thread.nextThreadID()J", "ThreadHooks.nextId");
@@ -28,14 +30,7 @@ final class ThreadRules {
         rules.answer("java/lang/Thread.interrupt()V", "ThreadHooks.isSimulated", "ThreadHooks.interrupt");
         rules.answer("java/lang/Thread.isInterrupted()Z", "ThreadHooks.isSimulated", "ThreadHooks.isInterrupted");
         rules.answer("java/lang/Thread.interrupted()Z", "ThreadHooks.isCurrentSimulated", "ThreadHooks.interrupted");
-        rules.call("java/lang/Thread.sleep(J)V", "ThreadHooks.sleep");
-        rules.call("java/lang/Thread.sleep(JI)V", "ThreadHooks.sleep");
-        rules.call("java/lang/Thread.yield()V", "ThreadHooks.yieldNow");
-        rules.call("java/lang/Thread.onSpinWait()V", "ThreadHooks.onSpinWait");
-        rules.call("java/lang/Thread.join()V", "ThreadHooks.join");
-        rules.call("java/lang/Thread.join(J)V", "ThreadHooks.join");
-        rules.call("java/lang/Thread.join(JI)V", "ThreadHooks.join");
-        rules.call("java/lang/Thread.isAlive()Z", "ThreadHooks.isAlive");
+        waiting(rules);
         rules.call("jdk/internal/misc/Unsafe.park(ZJ)V", "ThreadHooks.park");
         rules.call("jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V", "ThreadHooks.unpark");
         if (JdkRules.HAS_CONTINUATIONS) {
@@ -61,8 +56,72 @@ final class ThreadRules {
                 "StateHooks.state");
         rules.answer("java/lang/Thread.getStackTrace()[Ljava/lang/StackTraceElement;", "StateHooks.stack");
         rules.answer("java/lang/Thread.getAllStackTraces()Ljava/util/Map;", "StateHooks.stacks");
-        rules.call("java/lang/Thread.sleep(Ljava/time/Duration;)V", "ThreadHooks.sleep");
-        rules.call("java/lang/Thread.join(Ljava/time/Duration;)Z", "ThreadHooks.join");
+    }
+
+    /** Intercepts the callee, except for methods that are native, synchronized or intrinsic on this JDK. */
+    private static void waiting(Rules rules) {
+        String thread = "java/lang/Thread.";
+        BiConsumer<String, String> dependsOnJdk = Runtime.version().feature() >= 21 ? rules::answer : rules::call;
+        dependsOnJdk.accept(thread + "sleep(J)V", "ThreadHooks.sleep");
+        dependsOnJdk.accept(thread + "yield()V", "ThreadHooks.yieldNow");
+        dependsOnJdk.accept(thread + "join(J)V", "ThreadHooks.join");
+        dependsOnJdk.accept(thread + "join(JI)V", "ThreadHooks.join");
+        rules.answer(thread + "sleep(JI)V", "ThreadHooks.sleep");
+        rules.answer(thread + "sleep(Ljava/time/Duration;)V", "ThreadHooks.sleep");
+        rules.answer(thread + "join()V", "ThreadHooks.join");
+        rules.answer(thread + "join(Ljava/time/Duration;)Z", "ThreadHooks.join");
+        rules.answer(thread + "isAlive()Z", "ThreadHooks.isSimulated", "ThreadHooks.isAlive");
+        rules.call(thread + "onSpinWait()V", "ThreadHooks.onSpinWait");
+        if (Runtime.version().feature() < 20) { // later releases throw UnsupportedOperationException
+            rules.answer(thread + "stop()V", "ThreadHooks.isSimulated", "ThreadHooks.stop");
+            rules.answer(thread + "suspend()V", "ThreadHooks.isSimulated", "ThreadHooks.suspend");
+        }
+    }
+
+    private static void groups(Rules rules) {
+        rules.answer("java/lang/Thread.getAllThreads()[Ljava/lang/Thread;", "ThreadGroupHooks.platformThreads");
+        rules.returns("java/lang/Thread.getThreadGroup()Ljava/lang/ThreadGroup;", "ThreadGroupHooks.groupOf");
+        rules.search("jdk/internal/misc/InnocuousThread");
+        for (String field : List.of(
+                "java/lang/Thread$Constants.VTHREAD_GROUP",
+                "jdk/internal/misc/InnocuousThread.INNOCUOUSTHREADGROUP",
+                "java/util/concurrent/ForkJoinWorkerThread$InnocuousForkJoinWorkerThread.innocuousThreadGroup")) {
+            rules.read(field, "ThreadGroupHooks.own");
+        }
+    }
+
+    private static void failures(Rules rules) {
+        String thrown = "Ljava/lang/Throwable;";
+        rules.answer(
+                "java/lang/Thread.dispatchUncaughtException(" + thrown + ")V",
+                "ThreadHooks.isSimulated",
+                "FailureHooks.dispatch");
+        rules.enter("java/lang/ThreadGroup.uncaughtException(Ljava/lang/Thread;" + thrown + ")V", "FailureHooks.handled");
+
+        String task = "java/util/concurrent/FutureTask.";
+        rules.enter(task + "setException(" + thrown + ")V", "FailureHooks.captured");
+        rules.enter(task + "report(I)Ljava/lang/Object;", "FailureHooks.retrieved");
+        rules.enter(task + "exceptionNow()" + thrown, "FailureHooks.retrieved");
+
+        String forked = "java/util/concurrent/ForkJoinTask.";
+        rules.enter(forked + "trySetThrown(" + thrown + ")I", "FailureHooks.captured");
+        rules.enter(forked + "trySetThrown(" + thrown + ")Z", "FailureHooks.captured");
+        rules.enter(forked + "getThrowableException()" + thrown, "FailureHooks.retrieved");
+        rules.enter(forked + "getException(Z)" + thrown, "FailureHooks.retrieved");
+
+        String future = "java/util/concurrent/CompletableFuture";
+        String result = "(Ljava/lang/Object;";
+        rules.enter(future + ".encodeThrowable(" + thrown + ")L" + future + "$AltResult;", "FailureHooks.captured");
+        rules.enter(future + ".exceptionNow()" + thrown, "FailureHooks.retrieved");
+        for (String report : List.of(".reportGet", ".reportJoin")) {
+            rules.enter(future + report + result + ")Ljava/lang/Object;", "FailureHooks.reported");
+            rules.enter(future + report + result + "Ljava/lang/String;)Ljava/lang/Object;", "FailureHooks.reported");
+        }
+        Map.of("WhenComplete", "BiConsumer", "Handle", "BiFunction", "Exceptionally", "Function")
+                .forEach((stage, action) -> rules.enter(
+                        future + ".uni" + stage + result + "Ljava/util/function/" + action + ";L" + future + "$Uni"
+                                + stage + ";)Z",
+                        "FailureHooks.reported"));
     }
 
     /** What the JDK has once made of the number of processors, which decides how often threads look again before they wait. */
@@ -81,8 +140,12 @@ final class ThreadRules {
                 "java/util/concurrent/ForkJoinPool.commonPool()Ljava/util/concurrent/ForkJoinPool;",
                 "MachineHooks.commonPool");
         rules.read("java/util/concurrent/ForkJoinPool.common", "MachineHooks.asyncPool");
-        rules.read("java/util/concurrent/ForkJoinPool.COMMON_PARALLELISM", "MachineHooks.parallelism");
-        rules.read("java/util/concurrent/CompletableFuture.ASYNC_POOL", "MachineHooks.asyncPool");
+        rules.read("java/util/concurrent/ForkJoinPool.COMMON_PARALLELISM", "CommonPoolHooks.parallelism");
+        rules.read("java/util/concurrent/ForkJoinPool.COMMON_MAX_SPARES", "CommonPoolHooks.maximumSpares");
+        rules.read("java/util/stream/AbstractTask.LEAF_TARGET", "CommonPoolHooks.leafTarget");
+        rules.read("java/util/concurrent/SubmissionPublisher.ASYNC_POOL", "CommonPoolHooks.asyncExecutor");
+        rules.read("java/util/concurrent/CompletableFuture.USE_COMMON_POOL", "CommonPoolHooks.isUsedForAsync");
+        rules.read("java/util/concurrent/CompletableFuture.ASYNC_POOL", "CommonPoolHooks.asyncExecutor");
         rules.read("java/util/concurrent/CompletableFuture$Delayer.delayer", "MachineHooks.delayer");
     }
 }

@@ -16,7 +16,6 @@ public final class ContinuationThreads {
 
     private static final MethodHandle START;
     private static final MethodHandle EXIT;
-    private static final MethodHandle UNCAUGHT;
     private static final long HOLDER;
     private static final long STATUS;
 
@@ -26,13 +25,11 @@ public final class ContinuationThreads {
             MethodType nothing = MethodType.methodType(void.class);
             START = threads.findVirtual(Thread.class, "start0", nothing);
             EXIT = threads.findVirtual(Thread.class, "exit", nothing);
-            UNCAUGHT = threads.findVirtual(
-                    Thread.class, "dispatchUncaughtException", MethodType.methodType(void.class, Throwable.class));
             Field holder = Thread.class.getDeclaredField("holder");
             HOLDER = Guest.UNSAFE.objectFieldOffset(holder);
             STATUS = Guest.UNSAFE.objectFieldOffset(holder.getType().getDeclaredField("threadStatus"));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("threads of JDK " + Runtime.version() + " live otherwise", e);
+            throw new IllegalStateException("Unsupported JDK " + Runtime.version() + ": the internals of java.lang.Thread have changed. Use JDK 17 to 25.", e);
         }
     }
 
@@ -58,9 +55,13 @@ public final class ContinuationThreads {
         try {
             thread.run();
         } catch (Throwable e) {
-            UNCAUGHT.invokeExact(thread, e);
+            FailureHooks.dispatch(thread, e);
         }
-        EXIT.invokeExact(thread);
+        try {
+            EXIT.invokeExact(thread);
+        } catch (Throwable ignored) {
+            // The JVM ignores this too. If it escaped, it would end the carrier thread.
+        }
         setStatus(thread, ENDED);
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Guest {
     static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long LOCK = lockOffset();
+    private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
 
     /** Set while the simulation's own code runs on this thread: then hooks leave calls alone. */
     public boolean inside;
@@ -28,6 +29,10 @@ public abstract class Guest {
 
     /** What monitors of the JDK lock in the place of objects that are locked in the simulation. */
     final Object standIn = new Object();
+
+    /** The {@code java.util.concurrent} locks that this thread owns, maintained by the management hooks. */
+    @Nullable
+    Object ownedLocks;
 
     private static long lockOffset() {
         for (Field field : Thread.class.getDeclaredFields()) {
@@ -41,7 +46,11 @@ public abstract class Guest {
     /** Makes this guest the one behind a thread. */
     public final void settle(Thread thread) {
         if (!ThreadHooks.isNumbered(thread)) {
-            ThreadHooks.number(thread, next(Series.THREAD_ID));
+            ThreadHooks.number(thread, 1 + next(Series.THREAD_ID));
+        }
+        if (UNSAFE.getBoolean(thread, INTERRUPTED)) { // the thread was interrupted before it was started
+            UNSAFE.putBoolean(thread, INTERRUPTED, false);
+            interrupt();
         }
         UNSAFE.putReferenceVolatile(thread, LOCK, this);
     }
@@ -73,6 +82,11 @@ public abstract class Guest {
         if (guest != null && guest.outside > 0 && --guest.outside == 0) {
             guest.inside = guest.wasInside;
         }
+    }
+
+    /** Whether this thread is between {@link #beginOutside} and {@link #endOutside}. */
+    final boolean isOutside() {
+        return outside > 0;
     }
 
     /** Whether the current thread is simulated and runs the program's code. */
@@ -239,6 +253,65 @@ public abstract class Guest {
     public abstract PrintStream output(boolean isError);
 
     public abstract void output(boolean isError, PrintStream replaced);
+
+    // Diagnostics.
+
+    /** Reports that a future has stored the exception of its task. */
+    public abstract void captured(Throwable thrown);
+
+    /** Reports that the program has retrieved the exception of a task from its future. */
+    public abstract void retrieved(Throwable thrown);
+
+    /** Returns the thread group "main" of the process. */
+    public abstract ThreadGroup mainGroup();
+
+    /** Adds a line to the trace without affecting the hash. */
+    public abstract void note(String kind, String text);
+
+    /** Returns the main class of the process, followed by its arguments. */
+    public abstract List<String> command();
+
+    /** Returns the native libraries and functions that the test has allowed on this machine. */
+    public abstract List<String> allowedNativeCode();
+
+    /** Returns the object whose monitor this thread waits to enter or waits on, or null. */
+    public abstract @Nullable Object awaitedMonitor();
+
+    /** Returns the objects whose monitors this thread holds, outermost first. */
+    public abstract List<Object> heldMonitors();
+
+    /** Returns how often this thread has waited to enter a monitor. */
+    public abstract long blockedCount();
+
+    /** Returns how long this thread has waited to enter monitors. */
+    public abstract long blockedNanos();
+
+    /** Returns how often this thread has waited, parked, slept or joined. */
+    public abstract long waitedCount();
+
+    /** Returns how long this thread has waited, parked, slept or joined. */
+    public abstract long waitedNanos();
+
+    /** Returns the simulated processor time of this thread. */
+    public abstract long cpuNanos();
+
+    /** Returns the simulated processor time of all threads of the process, including ended ones. */
+    public abstract long processCpuNanos();
+
+    /** Returns how many threads the process has started. */
+    public abstract long startedThreads();
+
+    /** Returns the highest number of live threads since the start or the last reset. */
+    public abstract int peakThreads();
+
+    /** Sets the peak to the current number of live threads. */
+    public abstract void resetPeakThreads();
+
+    /** Returns the time since the process started. This does not count as reading a clock. */
+    public abstract long uptimeNanos();
+
+    /** Returns the wall-clock time at which the process started. */
+    public abstract long startEpochMillis();
 
     /** The numbers that the JDK counts for all threads together. */
     public enum Series {

@@ -51,9 +51,8 @@ public final class StateHooks {
 
     /** Those of the process. */
     public static Map<Thread, StackTraceElement[]> stacks() {
-        Guest guest = Objects.requireNonNull(Guest.current());
         Map<Thread, StackTraceElement[]> all = new LinkedHashMap<>();
-        for (Thread thread : guest.threads()) {
+        for (Thread thread : ThreadGroupHooks.platformThreads()) {
             all.put(thread, stack(thread));
         }
         return all;

@@ -120,7 +120,7 @@ public final class ThreadHooks {
     /** Unique in the JVM, as that needs it, with the thread's number in its machine at the end. */
     public static long nextId() {
         Guest guest = Guest.current();
-        return id(guest == null ? 0 : guest.next(Guest.Series.THREAD_ID));
+        return id(guest == null ? 0 : 1 + guest.next(Guest.Series.THREAD_ID));
     }
 
     private static synchronized long id(int number) {
@@ -152,6 +152,8 @@ public final class ThreadHooks {
             thread.join(millis, nanos);
         } else if (other != null) {
             guest.join(other, nanos(millis, nanos));
+        } else {
+            nanos(millis, nanos); // validates the arguments
         }
     }
 
@@ -176,10 +178,35 @@ public final class ThreadHooks {
     }
 
     static long nanos(long millis, int nanos) {
-        if (millis < 0 || nanos < 0 || nanos >= MILLI) {
+        if (millis < 0) {
             throw new IllegalArgumentException("timeout value is negative");
         }
+        if (nanos < 0 || nanos >= MILLI) {
+            throw new IllegalArgumentException("nanosecond timeout value out of range");
+        }
         return millis > Long.MAX_VALUE / MILLI - 1 ? Long.MAX_VALUE : millis * MILLI + nanos;
+    }
+
+    /** Replaces {@code Thread.stop}. A thread can stop only itself, because the JVM would throw into the scheduler's code. */
+    @SuppressWarnings("removal")
+    public static void stop(Thread thread) {
+        if (thread == Thread.currentThread()) {
+            throw new ThreadDeath();
+        }
+        rejectIfAlive(thread, "stop");
+    }
+
+    public static void suspend(Thread thread) {
+        rejectIfAlive(thread, "suspend");
+    }
+
+    private static void rejectIfAlive(Thread thread, String method) {
+        Guest guest = Guest.current();
+        if (guest != null && isAlive(thread)) {
+            throw guest.refuse(
+                    "java.lang.Thread." + method + " for thread " + thread.getName(),
+                    "Interrupt the thread instead; JDK 20 and later do not support this method either.");
+        }
     }
 
     // Waiting.
@@ -204,9 +231,12 @@ public final class ThreadHooks {
 
     public static void sleep(Duration time) throws InterruptedException {
         Guest guest = Guest.current();
+        if (time.isNegative()) {
+            return;
+        }
         if (guest != null) {
             guest.sleep(nanos(time));
-        } else if (!time.isNegative()) {
+        } else {
             Thread.sleep(time.toMillis(), time.toNanosPart() % (int) MILLI);
         }
     }

@@ -1,0 +1,61 @@
+package dev.ariadne.sim.hook;
+
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each process its own tree of thread groups, which is not connected to the JVM's tree. */
+public final class ThreadGroupHooks {
+    private static final String KEY = "java/lang/ThreadGroup.";
+    private static final MethodHandle NEW_ROOT = Privileged.constructor(ThreadGroup.class);
+    private static final ThreadGroup JVM_ROOT = root(Objects.requireNonNull(Thread.currentThread().getThreadGroup()));
+
+    private ThreadGroupHooks() {}
+
+    private static ThreadGroup root(ThreadGroup group) {
+        return group.getParent() == null ? group : root(group.getParent());
+    }
+
+    /** Creates the group "main" of a new process, under a new root group "system". */
+    public static ThreadGroup createMainGroup() {
+        try {
+            return new ThreadGroup((ThreadGroup) NEW_ROOT.invokeExact(), "main");
+        } catch (Throwable e) {
+            throw Privileged.rethrow(e);
+        }
+    }
+
+    /** Returns the process's counterpart of a group that the JDK creates once per JVM, such as the group of virtual threads. */
+    public static ThreadGroup own(ThreadGroup real) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            return real;
+        }
+        String key = KEY.concat(real.getName());
+        if (guest.statics().get(key) instanceof ThreadGroup group) {
+            return group;
+        }
+        ThreadGroup group = new ThreadGroup(root(guest.mainGroup()), real.getName());
+        guest.statics().put(key, group);
+        return group;
+    }
+
+    /** Keeps threads and groups that a static initializer of the JDK creates out of the process that happens to trigger it. */
+    public static @Nullable ThreadGroup groupOf(@Nullable ThreadGroup group, Thread thread) {
+        Guest guest = Guest.of(thread);
+        return guest != null && guest.isOutside() && thread == Thread.currentThread() ? JVM_ROOT : group;
+    }
+
+    /** Returns the live platform threads of the current process. */
+    public static Thread[] platformThreads() {
+        List<Thread> found = new ArrayList<>();
+        for (Thread thread : Objects.requireNonNull(Guest.current()).threads()) {
+            if (!thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread")) {
+                found.add(thread);
+            }
+        }
+        return found.toArray(new Thread[0]);
+    }
+}
