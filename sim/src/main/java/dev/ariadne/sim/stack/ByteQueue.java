@@ -6,7 +6,7 @@ import static com.google.common.base.Verify.verify;
 final class ByteQueue {
     private static final int LEAST = 512;
 
-    private final int limit;
+    private int limit;
 
     /** The bytes, from {@link #head} on and round the end; its length is a power of two, or 0 at first. */
     private byte[] ring = new byte[0];
@@ -23,7 +23,16 @@ final class ByteQueue {
     }
 
     int room() {
-        return limit - size;
+        return Math.max(0, limit - size);
+    }
+
+    int limit() {
+        return limit;
+    }
+
+    /** Changes the limit. Bytes beyond a lower limit stay in the queue. */
+    void limit(int bytes) {
+        limit = bytes;
     }
 
     void add(byte[] from, int offset, int length) {

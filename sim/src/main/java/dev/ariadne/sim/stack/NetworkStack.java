@@ -3,19 +3,23 @@ package dev.ariadne.sim.stack;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.Host;
+import dev.ariadne.sim.stack.Memberships.Group;
 import dev.ariadne.sim.world.Draws;
 import java.net.BindException;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network stack of one incarnation of a process: TCP and UDP over the messages of its {@link Host}. It has neither threads nor a
- * clock of its own; programs call it, and are called back.
+ * The network stack of one incarnation of a process: TCP and UDP over the messages of its {@link Host}. The stack has no threads and no
+ * clock. Programs call it and register callbacks.
  *
- * <p>It takes all messages of its process, so it may well be what the program boots to:
+ * <p>The stack consumes all messages of its process, so a program can return it from its boot method:
  *
  * <pre>{@code
  * Program server = host -> {
@@ -26,206 +30,383 @@ import org.jspecify.annotations.Nullable;
  * };
  * }</pre>
  *
- * <p>What a host sends to itself never meets the network or its faults. It takes a few microseconds by the host's clock, and so stands
- * still while that does.
+ * <p>Packets from a host to itself bypass the network and its faults. They take a few microseconds on the host's clock, so they wait
+ * while that clock is frozen.
  */
 public final class NetworkStack implements Booted {
     private final Host host;
     private final StackSettings settings;
+    private final IpAddress ownAddress;
 
-    /** Where the streams of connections begin. */
+    /** Whether this is the stack of a machine; see {@link #forMachine}. */
+    private final boolean isMachine;
+
+    /** The hosts that receive broadcasts and multicasts. */
+    private final Supplier<List<Integer>> neighbours;
+
+    /** Generates initial sequence numbers. */
     private final Draws places;
 
     private final Ports tcpPorts;
     private final Ports udpPorts;
-    private final TreeMap<Integer, TcpListener> listeners = new TreeMap<>();
+    private final TreeMap<Integer, List<TcpListener>> listeners = new TreeMap<>();
+    private final TreeMap<ConnectionKey, TcpEnd> connections = new TreeMap<>();
+    private final AbortedStreams aborted;
+    private final UdpSockets udp = new UdpSockets(this);
+    private final TreeMap<Long, Ping> pings = new TreeMap<>();
+    private long pingsStarted;
 
-    /** By local port, then by who is at the other end. */
-    private final TreeMap<Long, TcpEnd> connections = new TreeMap<>();
-
-    private final TreeMap<Integer, UdpSocket> sockets = new TreeMap<>();
+    /** Orders connections by local port, then by peer. */
+    private record ConnectionKey(Endpoint local, Endpoint remote) implements Comparable<ConnectionKey> {
+        @Override
+        public int compareTo(ConnectionKey other) {
+            int order = Integer.compare(local.port(), other.local.port());
+            order = order != 0 ? order : remote.compareTo(other.remote);
+            return order != 0 ? order : local.address().compareTo(other.local.address());
+        }
+    }
 
     public NetworkStack(Host host, StackSettings settings) {
+        this(host, settings, false, List::of);
+    }
+
+    private NetworkStack(Host host, StackSettings settings, boolean isMachine, Supplier<List<Integer>> neighbours) {
         this.host = host;
         this.settings = settings;
+        this.isMachine = isMachine;
+        this.neighbours = neighbours;
+        ownAddress = IpAddress.ofHost(host.id());
         places = host.draws("stack.places");
         tcpPorts = new Ports(host.draws("stack.tcp-ports"));
         udpPorts = new Ports(host.draws("stack.udp-ports"));
+        aborted = new AbortedStreams(settings.retryMinNanos());
     }
-
-    // What programs see.
 
     /**
-     * Binds a TCP port, to listen on it or to connect from it.
+     * Creates the stack of a machine, which follows Linux more closely in three ways. A reset does not overtake data that was sent before
+     * it. An accepted connection keeps its port in use. A full send buffer that is smaller than the peer's acknowledgement interval is
+     * acknowledged at once.
      *
-     * @param port 0 for any that is free
+     * @param neighbours returns the hosts that receive broadcasts and multicasts
      */
-    public TcpPort bind(int port) throws BindException {
-        return new TcpPort(this, tcpPorts.take(port));
+    public static NetworkStack forMachine(Host host, Supplier<List<Integer>> neighbours) {
+        return new NetworkStack(host, StackSettings.USUAL, true, neighbours);
     }
 
-    /** Connects from any port that is free. */
+    // Calls from programs.
+
+    /**
+     * Binds a TCP port on all addresses, to listen on it or to connect from it.
+     *
+     * @param port 0 for any free port
+     */
+    public TcpPort bind(int port) throws BindException {
+        return bind(new Endpoint(IpAddress.ANY, port), SocketSettings.of(settings));
+    }
+
+    /** Binds a TCP port on one address of this host, or on a wildcard. */
+    public TcpPort bind(Endpoint local, SocketSettings socket) throws BindException {
+        checkBindable(local.address(), false);
+        return new TcpPort(this, tcpPorts.bind(local.address(), local.port(), socket));
+    }
+
+    /** Connects from any free port. */
     public TcpConnection connect(HostPort remote) throws BindException {
         return bind(0).connect(remote);
     }
 
     /**
-     * Binds a UDP port.
+     * Binds a UDP port on all addresses.
      *
-     * @param port 0 for any that is free
+     * @param port 0 for any free port
      */
     public UdpSocket bindUdp(int port) throws BindException {
-        HostPort local = new HostPort(host.id(), udpPorts.take(port));
-        UdpSocket socket = new UdpSocket(this, local, settings.receiveBufferBytes());
-        sockets.put(local.port(), socket);
-        return socket;
+        return bindUdp(new Endpoint(IpAddress.ANY, port), SocketSettings.of(settings));
     }
 
-    // What the network brings.
+    /** Binds a UDP port on one address of this host, a wildcard, a multicast group or a broadcast address. */
+    public UdpSocket bindUdp(Endpoint local, SocketSettings socket) throws BindException {
+        checkBindable(local.address(), true);
+        UdpSocket bound = new UdpSocket(this, udpPorts.bind(local.address(), local.port(), socket));
+        udp.add(bound);
+        return bound;
+    }
+
+    private void checkBindable(IpAddress address, boolean allowsGroups) throws BindException {
+        boolean isGroup = address.isMulticast() || address.isBroadcast();
+        if (!address.isWildcard() && !isLocal(address) && !(allowsGroups && isGroup)) {
+            throw new BindException("Cannot assign requested address");
+        }
+    }
+
+    /**
+     * Answers UDP requests to an endpoint of this host without occupying the port. A socket bound to exactly that address takes
+     * precedence.
+     *
+     * @param service returns the response to a request, or null to ignore the request
+     */
+    public void serveUdp(Endpoint at, Function<byte[], byte @Nullable []> service) {
+        udp.serve(at, service);
+    }
+
+    /** Prepares echo requests to an address, which {@link #checkRoute} must accept. */
+    public Ping ping(IpAddress target, Runnable onReply) {
+        Ping ping = new Ping(this, ((long) host.incarnation() << 32) + pingsStarted++, target, onReply);
+        pings.put(ping.id, ping);
+        return ping;
+    }
+
+    /** Returns whether an address belongs to this host. */
+    public boolean isLocal(IpAddress address) {
+        return address.isLoopback() || address.equals(ownAddress);
+    }
+
+    /** Throws the error of Linux if a socket bound to the given address cannot send to a unicast destination. */
+    public void checkRoute(IpAddress bound, IpAddress destination) throws SocketException {
+        boolean isOtherFamily = !bound.equals(IpAddress.ANY) && bound.isIpv4() != destination.isIpv4();
+        boolean isKnown = isLocal(destination) || destination.host() >= 0;
+        if (isOtherFamily || !isKnown || destination.isBroadcast()) {
+            throw new SocketException("Network is unreachable");
+        }
+        if (bound.isLoopback() && !isLocal(destination)) {
+            throw new SocketException("Invalid argument");
+        }
+    }
+
+    // Calls from the network.
 
     @Override
     public void receive(int from, byte[] message) {
         Packet packet = Packet.decode(message);
-        if (packet != null) {
-            receive(from, packet);
-        }
-    }
-
-    private void receive(int from, Packet p) {
-        int port = p.toPort;
-        HostPort remote = new HostPort(from, p.fromPort);
-        if (p.is(Packet.UDP | Packet.UNREACHABLE)) {
-            UdpSocket socket = sockets.get(port);
-            if (socket != null) {
-                socket.receive(remote, p);
-            } else {
-                refuse(from, p);
-            }
+        if (packet == null) {
             return;
         }
-        TcpEnd end = connections.get(key(port, remote));
-        TcpListener listener = listeners.get(port);
-        if (end != null) {
-            end.receive(p);
-        } else if (listener == null || !p.is(Packet.SYN) || p.is(Packet.ACK)) {
-            refuse(from, p);
-        } else if (listener.hasRoom()) {
-            HostPort local = new HostPort(host.id(), port);
-            add(new TcpEnd(this, host, settings, local, remote, listener, null)).answer(p);
+        IpAddress source = IpAddress.ofHost(from);
+        if (packet.group == null) {
+            receive(source, ownAddress, packet);
+        } else {
+            udp.deliverToAll(new Endpoint(source, packet.fromPort), new Group(packet.group, false), packet);
         }
     }
 
-    /** All connections with another host were reset, at both ends. */
+    private void receive(IpAddress source, IpAddress destination, Packet p) {
+        Endpoint local = new Endpoint(destination, p.toPort);
+        Endpoint remote = new Endpoint(source, p.fromPort);
+        if (p.is(Packet.ECHO_REPLY)) {
+            Ping ping = pings.get(p.position);
+            if (ping != null) {
+                ping.replied();
+            }
+        } else if (p.is(Packet.ECHO)) {
+            respond(local, remote, p);
+        } else if (!p.is(Packet.UDP | Packet.UNREACHABLE)) {
+            receiveTcp(local, remote, p);
+        } else if (!udp.deliver(remote, local, p)) {
+            respond(local, remote, p);
+        }
+    }
+
+    private void receiveTcp(Endpoint local, Endpoint remote, Packet p) {
+        TcpEnd end = connections.get(new ConnectionKey(local, remote));
+        if (end != null) {
+            end.receive(p);
+            return;
+        }
+        TcpListener listener = p.is(Packet.SYN) && !p.is(Packet.ACK) ? listener(local, remote) : null;
+        if (listener == null) {
+            respond(local, remote, p);
+        } else if (listener.hasRoom()) {
+            Binding binding = new Binding(local.address(), local.port(), listener.binding().settings);
+            if (isMachine) {
+                tcpPorts.add(binding);
+            }
+            add(new TcpEnd(this, host, settings, binding, remote, listener)).answer(p);
+        }
+    }
+
+    /** Returns the listener with the most specific address. Listeners that share a port divide the peers among them. */
+    private @Nullable TcpListener listener(Endpoint local, Endpoint remote) {
+        List<TcpListener> best = new ArrayList<>(1);
+        int bestRank = -1;
+        for (TcpListener listener : listeners.getOrDefault(local.port(), List.of())) {
+            IpAddress bound = listener.binding().address;
+            if (bound.covers(local.address()) && bound.specificity() >= bestRank) {
+                if (bound.specificity() > bestRank) {
+                    best.clear();
+                }
+                bestRank = bound.specificity();
+                best.add(listener);
+            }
+        }
+        return best.isEmpty() ? null : best.get(remote.select(best.size()));
+    }
+
+    /** Resets all connections with another host. The other host does the same. */
     @Override
     public void disconnected(int peer) {
         connectionsOf(end -> end.remote.host() == peer).forEach(TcpEnd::disconnected);
     }
 
-    /** Closes all connections, as an operating system does for a process that ends. Returns who refuses new ones after that. */
+    /** Closes all connections, as an operating system does when a process ends. Returns the deputy that rejects later packets. */
     public Deputy retire() {
         close();
+        connections.values().forEach(this::rememberUnacknowledged);
         return message -> {
             Packet packet = Packet.decode(message);
-            Packet refusal = packet == null ? null : refusal(packet);
-            return refusal == null ? null : refusal.encode();
+            Packet response = packet == null ? null : response(packet);
+            return response == null ? null : response.encode();
         };
     }
 
-    /** Closes all connections. What was written still arrives, as long as the host is up. */
+    /** Closes all connections. Data that was written still arrives as long as the host is up. */
     public void close() {
         connectionsOf(end -> true).forEach(TcpEnd::close);
     }
 
-    /** Whether all that was written has arrived, or never will. */
+    /** Returns whether all written data has arrived or never will. */
     public boolean isFlushed() {
         return connections.values().stream().allMatch(end -> end.output.isDone());
     }
 
-    // For its parts.
+    // Calls from the parts of the stack.
 
-    TcpListener listen(TcpPort port, int backlog) {
-        TcpListener listener = new TcpListener(this, port, backlog);
-        listeners.put(port.number(), listener);
+    boolean isMachine() {
+        return isMachine;
+    }
+
+    void checkCanListen(Binding binding) throws BindException {
+        tcpPorts.checkNoConflict(binding);
+    }
+
+    TcpListener listen(Binding binding, int backlog) {
+        TcpListener listener = new TcpListener(this, binding, backlog);
+        binding.isListening = true;
+        listeners.computeIfAbsent(binding.port, port -> new ArrayList<>(1)).add(listener);
         return listener;
     }
 
-    TcpConnection connect(TcpPort port, HostPort remote) throws BindException {
-        if (connections.containsKey(key(port.number(), remote))) {
-            free(port);
+    TcpConnection connect(Binding binding, Endpoint remote) throws BindException {
+        binding.address = source(binding.address, remote.address());
+        if (connections.containsKey(new ConnectionKey(new Endpoint(binding.address, binding.port), remote))) {
+            free(binding);
             throw new BindException("Cannot assign requested address");
         }
-        HostPort local = new HostPort(host.id(), port.number());
-        TcpEnd end = add(new TcpEnd(this, host, settings, local, remote, null, port));
+        TcpEnd end = add(new TcpEnd(this, host, settings, binding, remote, null));
         end.connect();
         return new TcpConnection(end);
     }
 
+    /** Returns the source address of packets that a socket with the given bound address sends to a destination. */
+    IpAddress source(IpAddress bound, IpAddress destination) {
+        if (isLocal(bound) && !bound.isBroadcast()) {
+            return bound;
+        }
+        if (!destination.isIpv4()) {
+            return IpAddress.LOOPBACK_IPV6;
+        }
+        return destination.isLoopback() ? IpAddress.LOOPBACK_IPV4 : ownAddress;
+    }
+
+    /** Returns the host and port of an endpoint. Loopback and wildcard addresses stand for this host. */
+    HostPort hostPort(Endpoint endpoint) {
+        int owner = endpoint.address().host();
+        return new HostPort(owner < 0 ? host.id() : owner, endpoint.port());
+    }
+
     private TcpEnd add(TcpEnd end) {
-        connections.put(key(end.local.port(), end.remote), end);
+        connections.put(new ConnectionKey(end.localEndpoint, end.remoteEndpoint), end);
         return end;
     }
 
-    void close(TcpListener listener, TcpPort port) {
-        listeners.remove(port.number());
-        free(port);
+    void close(TcpListener listener) {
+        Binding binding = listener.binding();
+        List<TcpListener> ofPort = listeners.get(binding.port);
+        if (ofPort != null && ofPort.remove(listener) && ofPort.isEmpty()) {
+            listeners.remove(binding.port);
+        }
+        free(binding);
         connectionsOf(end -> end.isAcceptedBy(listener)).forEach(TcpEnd::abort);
     }
 
     void close(UdpSocket socket) {
-        sockets.remove(socket.local().port());
-        udpPorts.free(socket.local().port());
+        udp.remove(socket);
+        udpPorts.free(socket.binding);
     }
 
-    void free(TcpPort port) {
-        tcpPorts.free(port.number());
+    void free(Binding tcpBinding) {
+        tcpPorts.free(tcpBinding);
     }
 
     void forget(TcpEnd end) {
-        connections.remove(key(end.local.port(), end.remote));
+        connections.remove(new ConnectionKey(end.localEndpoint, end.remoteEndpoint));
     }
 
-    /** A copy, because what is done to them may change which there are. */
+    void forget(Ping ping) {
+        pings.remove(ping.id);
+    }
+
+    /** Records that a connection ends while data may be in flight, so that later resets do not overtake the data. */
+    void rememberUnacknowledged(TcpEnd end) {
+        if (isMachine && end.isOpen()) {
+            aborted.add(end.output.acknowledged(), end.output.sent(), host.now());
+        }
+    }
+
+    /** Returns a copy, because the caller may close connections while it iterates. */
     private List<TcpEnd> connectionsOf(Predicate<TcpEnd> which) {
         List<TcpEnd> some = new ArrayList<>(connections.values());
         some.removeIf(which.negate());
         return some;
     }
 
-    /** A place for a stream to begin; far enough from all others that none is taken for another. */
+    /** Returns an initial sequence number. The range is so large that streams do not overlap. */
     long newPlace() {
         return places.nextLong(1L << 62);
     }
 
-    /** Answers a packet that belongs to no connection or socket. */
-    void refuse(int to, Packet p) {
-        Packet refusal = refusal(p);
-        if (refusal != null) {
-            send(to, refusal);
+    /** Responds to a packet that belongs to no connection or socket. */
+    void respond(Endpoint local, Endpoint remote, Packet p) {
+        Packet response = response(p);
+        if (response != null) {
+            send(local.address(), remote.address(), response);
         }
     }
 
-    /** What answers such a packet; null for one that is such an answer itself. */
-    private static @Nullable Packet refusal(Packet p) {
-        int refusing = p.toPort;
-        int refused = p.fromPort;
-        if (p.is(Packet.UDP)) {
-            return Packet.single(Packet.UNREACHABLE, refusing, refused, Packet.NO_DATA);
-        } else if (p.is(Packet.RST | Packet.UNREACHABLE)) {
+    /** Returns the response to a packet that belongs to no connection or socket, or null if the packet gets none. */
+    private @Nullable Packet response(Packet p) {
+        if (p.group != null || p.is(Packet.RST | Packet.UNREACHABLE | Packet.ECHO_REPLY)) {
             return null;
+        } else if (p.is(Packet.ECHO)) {
+            return Packet.echo(Packet.ECHO_REPLY, p.position);
+        }
+        int localPort = p.toPort;
+        int remotePort = p.fromPort;
+        if (p.is(Packet.UDP)) {
+            return Packet.single(Packet.UNREACHABLE, localPort, remotePort, Packet.NO_DATA);
         }
         long upTo = p.position + p.data.length + (p.is(Packet.SYN | Packet.FIN) ? 1 : 0);
-        return Packet.reset(refusing, refused, p.acknowledged, upTo);
+        return Packet.reset(localPort, remotePort, aborted.resetPosition(p.acknowledged), upTo);
     }
 
-    void send(int to, Packet p) {
-        if (to == host.id()) {
-            host.after(settings.loopbackNanos(), () -> receive(to, p));
+    void send(IpAddress source, IpAddress destination, Packet p) {
+        if (isLocal(destination)) {
+            host.after(settings.loopbackNanos(), () -> receive(source, destination, p));
         } else {
-            host.send(to, p.encode(), p.label());
+            host.send(destination.host(), p.encode(), p.label());
         }
     }
 
-    private static long key(int localPort, HostPort remote) {
-        return ((long) localPort << 32) + ((long) remote.host() << 16) + remote.port();
+    /** Delivers a broadcast or multicast to the sockets of this host. */
+    void loopBack(IpAddress source, Group group, Packet p) {
+        host.after(settings.loopbackNanos(), () -> udp.deliverToAll(new Endpoint(source, p.fromPort), group, p));
+    }
+
+    void sendToNeighbours(Packet p) {
+        byte[] message = p.encode();
+        for (int neighbour : neighbours.get()) {
+            if (neighbour != host.id()) {
+                host.send(neighbour, message, p.label());
+            }
+        }
     }
 }

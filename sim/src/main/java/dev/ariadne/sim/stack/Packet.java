@@ -5,8 +5,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stacks send one another, over datagrams that may arrive damaged. Places in the stream of a connection are 64 bits wide and
- * begin anywhere, so that they never come round, and a packet of an earlier connection is not taken for one of this.
+ * The unit that stacks exchange, over datagrams that may arrive corrupt. Sequence numbers are 64 bits wide and start at random values,
+ * so they never wrap, and a packet of an earlier connection is not mistaken for a current one.
  */
 final class Packet {
     static final int SYN = 1;
@@ -21,6 +21,23 @@ final class Packet {
 
     /** Answers a UDP packet to a port that nobody has; the ports are those of that packet, the other way round. */
     static final int UNREACHABLE = 64;
+
+    /** On the wire, announces a second byte of flags. Packets without the flags below do not have that byte. */
+    private static final int EXTENDED = 128;
+
+    /** The packet's only byte is urgent data. */
+    static final int URGENT = 1 << 8;
+
+    /** The sender is waiting for this data to be acknowledged, so the receiver must not delay the acknowledgement. */
+    static final int ACK_NOW = 1 << 9;
+
+    /** An echo request, whose {@link #position} identifies the ping. */
+    static final int ECHO = 1 << 10;
+
+    static final int ECHO_REPLY = 1 << 11;
+
+    /** The {@link #group} address precedes the data. */
+    private static final int GROUP = 1 << 12;
 
     static final byte[] NO_DATA = new byte[0];
 
@@ -49,6 +66,9 @@ final class Packet {
 
     final byte[] data;
 
+    /** The multicast or broadcast destination; null for a unicast packet. */
+    final @Nullable IpAddress group;
+
     Packet(
             int kind,
             int fromPort,
@@ -59,6 +79,21 @@ final class Packet {
             long sentAt,
             long echo,
             byte[] data) {
+        this(kind, fromPort, toPort, position, acknowledged, window, sentAt, echo, data, null);
+    }
+
+    private Packet(
+            int kind,
+            int fromPort,
+            int toPort,
+            long position,
+            long acknowledged,
+            int window,
+            long sentAt,
+            long echo,
+            byte[] data,
+            @Nullable IpAddress group) {
+        this.group = group;
         this.kind = kind;
         this.fromPort = fromPort;
         this.toPort = toPort;
@@ -75,6 +110,16 @@ final class Packet {
         return new Packet(kind, fromPort, toPort, 0, 0, 0, 0, 0, data);
     }
 
+    /** Returns an echo request or reply. */
+    static Packet echo(int kind, long id) {
+        return new Packet(kind, 0, 0, id, 0, 0, 0, 0, NO_DATA);
+    }
+
+    /** Returns this UDP packet with a multicast or broadcast destination. */
+    Packet toGroup(IpAddress address) {
+        return new Packet(kind | GROUP, fromPort, toPort, 0, 0, 0, 0, 0, data, address);
+    }
+
     /** Ends a connection, or refuses one. */
     static Packet reset(int fromPort, int toPort, long position, long acknowledged) {
         return new Packet(RST | ACK, fromPort, toPort, position, acknowledged, 0, 0, 0, NO_DATA);
@@ -86,18 +131,23 @@ final class Packet {
     }
 
     byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + data.length);
-        out.putInt(0).put((byte) kind).putShort((short) fromPort).putShort((short) toPort);
-        out.putLong(position)
-                .putLong(acknowledged)
-                .putInt(window)
-                .putLong(sentAt)
-                .putLong(echo)
-                .put(data);
+        boolean isExtended = kind >= EXTENDED;
+        int extraBytes = (isExtended ? 1 : 0) + (group == null ? 0 : 2 * Long.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + extraBytes + data.length);
+        out.putInt(0).put((byte) (isExtended ? kind | EXTENDED : kind));
+        out.putShort((short) fromPort).putShort((short) toPort);
+        out.putLong(position).putLong(acknowledged).putInt(window).putLong(sentAt).putLong(echo);
+        if (isExtended) {
+            out.put((byte) (kind >> 8));
+        }
+        if (group != null) {
+            out.putLong(group.high()).putLong(group.low());
+        }
+        out.put(data);
         return out.putInt(0, checksum(out.array())).array();
     }
 
-    /** The packet, or null if these bytes are none, or not any more. */
+    /** Returns the packet, or null if the bytes are corrupt or are not a packet. */
     static @Nullable Packet decode(byte[] bytes) {
         if (bytes.length < HEADER_BYTES) {
             return null;
@@ -106,7 +156,7 @@ final class Packet {
         if (in.getInt() != checksum(bytes)) {
             return null;
         }
-        int kind = in.get();
+        int kind = Byte.toUnsignedInt(in.get());
         int fromPort = Short.toUnsignedInt(in.getShort());
         int toPort = Short.toUnsignedInt(in.getShort());
         long position = in.getLong();
@@ -114,9 +164,13 @@ final class Packet {
         int window = in.getInt();
         long sentAt = in.getLong();
         long echo = in.getLong();
+        if ((kind & EXTENDED) != 0) {
+            kind = (kind & ~EXTENDED) | Byte.toUnsignedInt(in.get()) << 8;
+        }
+        IpAddress group = (kind & GROUP) == 0 ? null : new IpAddress(in.getLong(), in.getLong());
         byte[] data = in.hasRemaining() ? new byte[in.remaining()] : NO_DATA;
         in.get(data);
-        return new Packet(kind, fromPort, toPort, position, acknowledged, window, sentAt, echo, data);
+        return new Packet(kind, fromPort, toPort, position, acknowledged, window, sentAt, echo, data, group);
     }
 
     private static int checksum(byte[] bytes) {
@@ -127,13 +181,16 @@ final class Packet {
 
     /** Such as {@code DATA 2181>40001 120 bytes}. */
     String label() {
+        if (is(ECHO | ECHO_REPLY)) {
+            return is(ECHO) ? "ECHO" : "ECHO-REPLY";
+        }
         String ports = name() + " " + fromPort + ">" + toPort;
         return data.length == 0 ? ports : ports + " " + data.length + " bytes";
     }
 
     private String name() {
         if (is(UDP)) {
-            return "UDP";
+            return group == null ? "UDP" : "UDP to " + group;
         } else if (is(UNREACHABLE)) {
             return "UNREACHABLE";
         } else if (is(RST)) {

@@ -2,13 +2,25 @@ package dev.ariadne.sim.stack;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What a connection receives: puts the pieces of a stream in order, each byte once, and keeps them until they are read. */
 final class ReceivingHalf {
     private final ByteQueue bytes;
 
-    /** How much the window must have grown for it to be worth a packet. */
-    private final int growth;
+    private final int segmentBytes;
+
+    /** The requested size of the buffer. After a reduction, the queue stays larger until the advertised window is used up. */
+    private int bufferBytes;
+
+    /** The position of the first byte in the queue. */
+    private long head;
+
+    /** The positions of urgent bytes that have not been read. */
+    private final TreeSet<Long> urgent = new TreeSet<>();
+
+    /** Whether reads return urgent bytes (SO_OOBINLINE) instead of skipping them. */
+    private boolean readsUrgent;
 
     /** Pieces that came before what belongs in front of them, by their places. */
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
@@ -31,12 +43,30 @@ final class ReceivingHalf {
 
     ReceivingHalf(StackSettings settings) {
         bytes = new ByteQueue(settings.receiveBufferBytes());
-        growth = Math.min(2 * settings.segmentBytes(), settings.receiveBufferBytes() / 2);
+        segmentBytes = settings.segmentBytes();
+        bufferBytes = settings.receiveBufferBytes();
+    }
+
+    void resize(int newBufferBytes) {
+        bufferBytes = newBufferBytes;
+        applyBufferSize();
+    }
+
+    /** Moves the queue's limit to the requested size without taking back a window that the peer may already be using. */
+    private void applyBufferSize() {
+        if (bytes.limit() != bufferBytes) {
+            bytes.limit((int) Math.max(bufferBytes, bytes.size() + Math.max(0, permitted - next)));
+        }
+    }
+
+    void readUrgent(boolean on) {
+        readsUrgent = on;
     }
 
     /** Begins behind a SYN. */
     void open(Packet syn) {
         next = syn.position + 1;
+        head = next;
         told = next;
         echo = syn.sentAt;
     }
@@ -49,6 +79,9 @@ final class ReceivingHalf {
         }
         if (p.is(Packet.FIN)) {
             end = upTo;
+        }
+        if (p.is(Packet.URGENT) && p.position >= next && !discards) {
+            urgent.add(p.position);
         }
         long before = next;
         if (p.position <= next) {
@@ -81,21 +114,40 @@ final class ReceivingHalf {
         }
     }
 
+    /** Reads up to the next urgent byte. Returns the number of bytes read. */
     int read(byte[] to, int offset, int length) {
+        while (!readsUrgent && bytes.size() > 0 && urgent.contains(head)) {
+            drop(1);
+        }
         int count = Math.min(length, bytes.size());
+        Long nextUrgent = urgent.higher(head);
+        if (nextUrgent != null) {
+            count = (int) Math.min(count, nextUrgent - head);
+        }
         bytes.copy(0, to, offset, count);
-        bytes.drop(count);
+        drop(count);
         return count;
     }
 
+    private void drop(int count) {
+        bytes.drop(count);
+        head += count;
+        while (!urgent.isEmpty() && urgent.first() < head) {
+            urgent.pollFirst();
+        }
+        applyBufferSize();
+    }
+
     int available() {
-        return bytes.size();
+        return readsUrgent || urgent.isEmpty()
+                ? bytes.size()
+                : bytes.size() - urgent.headSet(head + bytes.size()).size();
     }
 
     /** Throws away what is here and what comes. */
     void discard() {
         discards = true;
-        bytes.drop(bytes.size());
+        drop(bytes.size());
     }
 
     boolean discards() {
@@ -114,6 +166,7 @@ final class ReceivingHalf {
 
     /** Whether so much was read that the peer should be told. */
     boolean hasNewRoom() {
+        int growth = Math.min(2 * segmentBytes, bufferBytes / 2);
         return !isOver() && next + room() - permitted >= growth;
     }
 

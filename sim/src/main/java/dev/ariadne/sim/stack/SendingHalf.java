@@ -1,6 +1,7 @@
 package dev.ariadne.sim.stack;
 
 import dev.ariadne.sim.process.Host;
+import java.util.TreeSet;
 
 /**
  * What a connection sends: a SYN, a stream of bytes and a FIN, each of which has its place, and is sent again until it is
@@ -47,6 +48,15 @@ final class SendingHalf {
 
     private boolean noDelay;
 
+    /** Whether a small send buffer asks for an immediate acknowledgement when it is full. */
+    private boolean hurriesWhenFull;
+
+    /** Whether the FIN asks for an immediate acknowledgement. */
+    private boolean hurriesFin;
+
+    /** The positions of urgent bytes that have not been acknowledged. Each travels in a segment of its own. */
+    private final TreeSet<Long> urgent = new TreeSet<>();
+
     SendingHalf(Host host, StackSettings settings, long first, Outlet outlet, Runnable onGiveUp) {
         this.host = host;
         this.settings = settings;
@@ -75,6 +85,29 @@ final class SendingHalf {
         return count;
     }
 
+    /** Writes one byte of urgent data. Returns false if the buffer is full. */
+    boolean writeUrgent(byte value) {
+        if (bytes.room() == 0) {
+            return false;
+        }
+        urgent.add(dataEnd());
+        return write(new byte[] {value}, 0, 1) == 1;
+    }
+
+    /**
+     * Changes the size of the send buffer.
+     *
+     * @param avoidsDelayedAcks whether to request acknowledgements if the buffer is too small to make the peer send them
+     */
+    void resize(int bufferBytes, boolean avoidsDelayedAcks) {
+        bytes.limit(bufferBytes);
+        hurriesWhenFull = avoidsDelayedAcks && bufferBytes < 4 * settings.segmentBytes();
+    }
+
+    void hurryFin(boolean on) {
+        hurriesFin = on;
+    }
+
     /** Puts the FIN behind what was written. */
     void end() {
         if (end == NEVER) {
@@ -97,11 +130,17 @@ final class SendingHalf {
             long waiting = dataEnd() - next;
             long room = Math.min(permitted, acknowledged + allowance) - next;
             int length = (int) Math.max(0, Math.min(Math.min(waiting, room), settings.segmentBytes()));
+            Long nextUrgent = urgent.ceiling(next);
+            boolean isUrgent = length > 0 && nextUrgent != null && nextUrgent == next;
+            if (nextUrgent != null) {
+                length = (int) Math.min(length, Math.max(1, nextUrgent - next));
+            }
             boolean last = next + length == end;
-            if (!last && !isWorthSending(length, waiting)) {
+            if (!last && !(nextUrgent != null && length > 0) && !isWorthSending(length, waiting)) {
                 break;
             }
-            put(last ? Packet.FIN : 0, length);
+            boolean hurries = last ? hurriesFin : hurriesWhenFull && bytes.room() == 0;
+            put((last ? Packet.FIN : 0) | (isUrgent ? Packet.URGENT : 0) | (hurries ? Packet.ACK_NOW : 0), length);
         }
         if (sent == acknowledged && dataEnd() <= next) {
             waitingSince = NEVER;
@@ -125,7 +164,7 @@ final class SendingHalf {
             bytes.copy((int) (next - dataStart()), data, 0, length);
         }
         long position = next;
-        next += length + (mark == 0 ? 0 : 1);
+        next += length + ((mark & (Packet.SYN | Packet.FIN)) == 0 ? 0 : 1);
         sent = Math.max(sent, next);
         outlet.send(mark, position, data);
     }
@@ -137,6 +176,9 @@ final class SendingHalf {
             int count = (int) (Math.min(p.acknowledged, dataEnd()) - dataStart());
             bytes.drop(count);
             acknowledged = p.acknowledged;
+            while (!urgent.isEmpty() && urgent.first() < acknowledged) {
+                urgent.pollFirst();
+            }
             next = Math.max(next, acknowledged);
             allowance = Math.min(ANY, allowance + count);
             timeout.answered(host.now() - p.echo);
@@ -202,6 +244,11 @@ final class SendingHalf {
     /** Whether the peer has everything, to the end. */
     boolean isDone() {
         return acknowledged > end;
+    }
+
+    /** Returns the first position that the peer has not acknowledged. */
+    long acknowledged() {
+        return acknowledged;
     }
 
     /** The place behind all that was ever sent. */

@@ -30,6 +30,14 @@ public final class TcpConnection {
         return end.remote;
     }
 
+    public Endpoint localEndpoint() {
+        return end.localEndpoint;
+    }
+
+    public Endpoint remoteEndpoint() {
+        return end.remoteEndpoint;
+    }
+
     /** Whether the connection is there; false while it is being made. Throws if that failed. */
     public boolean finishConnect() throws ConnectException {
         Failure failure = end.failure();
@@ -100,6 +108,41 @@ public final class TcpConnection {
             throw brokenPipe();
         }
         return end.isOpen() ? end.output.write(from, offset, length) : 0;
+    }
+
+    /** Writes one byte of urgent data. Returns false if the send buffer is full. */
+    public boolean writeUrgent(byte value) throws IOException {
+        checkNotClosed();
+        if (end.isGone() || end.output.isEnding()) {
+            throw brokenPipe();
+        }
+        return end.isOpen() && end.output.writeUrgent(value);
+    }
+
+    /** Sets whether reads return the peer's urgent bytes. By default, reads skip them. */
+    public void readUrgent(boolean on) {
+        end.input.readUrgent(on);
+    }
+
+    /** Changes the buffer sizes, and how the connection shares its port. */
+    public void configure(SocketSettings settings) {
+        end.configure(settings);
+        end.hasRead();
+    }
+
+    /**
+     * Sets SO_LINGER. With 0 seconds, {@link #close} resets the connection. With more, the peer acknowledges the end of the stream without
+     * delay, because the caller will wait for {@link #isFlushed}.
+     *
+     * @param seconds negative to turn lingering off
+     */
+    public void linger(int seconds) {
+        end.linger(seconds);
+    }
+
+    /** Sends a delayed acknowledgement now, as TCP_QUICKACK does. */
+    public void acknowledgeNow() {
+        end.flushAcknowledgement();
     }
 
     private SocketException brokenPipe() {

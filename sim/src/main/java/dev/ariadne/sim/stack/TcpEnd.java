@@ -29,6 +29,8 @@ final class TcpEnd {
 
     final HostPort local;
     final HostPort remote;
+    final Endpoint localEndpoint;
+    final Endpoint remoteEndpoint;
     final ReceivingHalf input;
     final SendingHalf output;
     final KeepAlive keepAlive;
@@ -40,14 +42,23 @@ final class TcpEnd {
     /** Who accepts it; null if it was opened here. */
     private final @Nullable TcpListener listener;
 
-    /** What it gives back at the end; null if it was accepted. */
-    private final @Nullable TcpPort port;
+    /** Freed when the connection ends. */
+    private final Binding binding;
 
     /** Rings when an acknowledgement has waited long enough for something to ride on. */
     private final LazyTimer ack;
 
     /** Rings when the peer has had long enough to close a connection that was closed here. */
     private final LazyTimer orphan;
+
+    /** Expires when a reset has waited long enough for the data that was sent before it. */
+    private final LazyTimer earlyReset;
+
+    /** The position of the reset that {@link #earlyReset} waits for. */
+    private long resetAt;
+
+    /** Whether {@link #close} resets the connection, as with an SO_LINGER of 0. */
+    private boolean resetsOnClose;
 
     private Stage stage;
     private boolean wasOpen;
@@ -65,23 +76,44 @@ final class TcpEnd {
             NetworkStack stack,
             Host host,
             StackSettings settings,
-            HostPort local,
-            HostPort remote,
-            @Nullable TcpListener listener,
-            @Nullable TcpPort port) {
+            Binding binding,
+            Endpoint remoteEndpoint,
+            @Nullable TcpListener listener) {
         this.stack = stack;
         this.host = host;
         this.settings = settings;
-        this.local = local;
-        this.remote = remote;
+        this.binding = binding;
+        this.remoteEndpoint = remoteEndpoint;
+        localEndpoint = new Endpoint(binding.address, binding.port);
+        local = stack.hostPort(localEndpoint);
+        remote = stack.hostPort(remoteEndpoint);
         this.listener = listener;
-        this.port = port;
         stage = listener == null ? Stage.CONNECTING : Stage.ACCEPTING;
         input = new ReceivingHalf(settings);
         output = new SendingHalf(host, settings, stack.newPlace(), this::send, () -> fail(Failure.TIMED_OUT));
         ack = new LazyTimer(host, this::acknowledge);
         keepAlive = new KeepAlive(host, this::probe, () -> fail(Failure.TIMED_OUT));
         orphan = new LazyTimer(host, this::abandon);
+        earlyReset = new LazyTimer(host, this::reset);
+        configure(binding.settings);
+    }
+
+    void configure(SocketSettings socket) {
+        binding.settings = socket;
+        input.resize(socket.receiveBufferBytes());
+        output.resize(socket.sendBufferBytes(), stack.isMachine());
+    }
+
+    void linger(int seconds) {
+        resetsOnClose = seconds == 0;
+        output.hurryFin(seconds > 0);
+    }
+
+    /** Sends the acknowledgement that is being delayed, if there is one. */
+    void flushAcknowledgement() {
+        if (ack.isSet()) {
+            acknowledge();
+        }
     }
 
     void connect() {
@@ -143,7 +175,7 @@ final class TcpEnd {
         if (isClosed) {
             return;
         }
-        if (!isOpen() || input.available() > 0) {
+        if (!isOpen() || input.available() > 0 || resetsOnClose) {
             abort();
             return;
         }
@@ -159,6 +191,7 @@ final class TcpEnd {
         }
         if (stage != Stage.CONNECTING) {
             send(Packet.RST, output.sent(), Packet.NO_DATA);
+            stack.rememberUnacknowledged(this);
         }
         leave();
     }
@@ -175,6 +208,9 @@ final class TcpEnd {
         } else {
             onPacket(p);
         }
+        if (earlyReset.isSet() && input.next() >= resetAt) {
+            reset();
+        }
     }
 
     /** All connections between two hosts were reset. One that is still being made tries again. */
@@ -185,14 +221,30 @@ final class TcpEnd {
     }
 
     private void onReset(Packet p) {
-        if (stage == Stage.CONNECTING ? output.isAnswer(p.acknowledged) : input.expects(p.position)) {
-            fail(stage == Stage.OPEN ? Failure.RESET : Failure.REFUSED);
+        if (stage == Stage.CONNECTING ? !output.isAnswer(p.acknowledged) : !input.expects(p.position)) {
+            return;
         }
+        if (!stack.isMachine() || stage == Stage.CONNECTING) {
+            reset();
+        } else if (earlyReset.isSet()) {
+            resetAt = Math.max(resetAt, p.position);
+        } else if (p.position > input.next()) {
+            // Simulated links reorder packets even without faults, which a real local network does not.
+            // Wait for the earlier data, but not forever: the peer will not retransmit it.
+            resetAt = p.position;
+            earlyReset.set(settings.retryMinNanos());
+        } else {
+            reset();
+        }
+    }
+
+    private void reset() {
+        fail(stage == Stage.OPEN ? Failure.RESET : Failure.REFUSED);
     }
 
     private void onAnswer(Packet p) {
         if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged)) {
-            stack.refuse(remote.host(), p); // the peer still has an earlier connection between these ports
+            stack.respond(localEndpoint, remoteEndpoint, p); // the peer still has an earlier connection between these ports
         } else if (p.is(Packet.SYN)) {
             input.open(p);
             if (p.is(Packet.ACK)) {
@@ -212,7 +264,7 @@ final class TcpEnd {
             return; // the SYN again. Its answer is sent again when it is time
         }
         if (!output.isAnswer(p.acknowledged)) {
-            stack.refuse(remote.host(), p);
+            stack.respond(localEndpoint, remoteEndpoint, p);
         } else if (listener == null) {
             open();
             onPacket(p);
@@ -247,7 +299,9 @@ final class TcpEnd {
                 abort();
                 return;
             }
-            if (!ack.isSet()) {
+            if (p.is(Packet.ACK_NOW)) {
+                acknowledge();
+            } else if (!ack.isSet()) {
                 ack.set(settings.ackDelayNanos());
             }
         }
@@ -262,7 +316,8 @@ final class TcpEnd {
     private void send(int mark, long position, byte[] data) {
         int kind = stage == Stage.CONNECTING ? mark : mark | Packet.ACK;
         stack.send(
-                remote.host(),
+                localEndpoint.address(),
+                remoteEndpoint.address(),
                 new Packet(
                         kind,
                         local.port(),
@@ -295,9 +350,7 @@ final class TcpEnd {
 
     private void leaveIfDone() {
         if (stage == Stage.OPEN && output.isDone() && input.isOver()) {
-            if (ack.isSet()) {
-                acknowledge();
-            }
+            flushAcknowledgement();
             leave();
         }
     }
@@ -317,9 +370,8 @@ final class TcpEnd {
         ack.clear();
         keepAlive.stop();
         orphan.clear();
+        earlyReset.clear();
         stack.forget(this);
-        if (port != null) {
-            stack.free(port);
-        }
+        stack.free(binding);
     }
 }

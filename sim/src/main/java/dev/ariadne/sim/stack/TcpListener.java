@@ -6,20 +6,20 @@ import org.jspecify.annotations.Nullable;
 /** A port on which connections are accepted. */
 public final class TcpListener {
     private final NetworkStack stack;
-    private final TcpPort port;
+    private final Binding binding;
     private final int backlog;
     private final ArrayDeque<TcpConnection> waiting = new ArrayDeque<>();
     private Runnable onChange = () -> {};
     private boolean isClosed;
 
-    TcpListener(NetworkStack stack, TcpPort port, int backlog) {
+    TcpListener(NetworkStack stack, Binding binding, int backlog) {
         this.stack = stack;
-        this.port = port;
+        this.binding = binding;
         this.backlog = backlog;
     }
 
     public int port() {
-        return port.number();
+        return binding.port;
     }
 
     /** The connection that waits longest, or null if none does. */
@@ -41,10 +41,14 @@ public final class TcpListener {
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            stack.close(this, port);
+            stack.close(this);
             waiting.forEach(TcpConnection::abort);
             waiting.clear();
         }
+    }
+
+    Binding binding() {
+        return binding;
     }
 
     boolean hasRoom() {

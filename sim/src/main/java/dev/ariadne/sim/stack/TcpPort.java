@@ -5,48 +5,63 @@ import static com.google.common.base.Preconditions.checkState;
 
 import java.net.BindException;
 
-/** A TCP port that was bound, and is not used yet. Whoever listens on it or connects from it frees it by closing that. */
+/** A bound TCP port. After {@link #listen} or {@link #connect}, closing the listener or the connection frees the port. */
 public final class TcpPort {
     private final NetworkStack stack;
-    private final int number;
+    private final Binding binding;
     private boolean isUsed;
 
-    TcpPort(NetworkStack stack, int number) {
+    TcpPort(NetworkStack stack, Binding binding) {
         this.stack = stack;
-        this.number = number;
+        this.binding = binding;
     }
 
     public int number() {
-        return number;
+        return binding.port;
+    }
+
+    /** Changes the settings of this port, and of the connections that it makes or accepts from now on. */
+    public void configure(SocketSettings settings) {
+        binding.settings = settings;
+    }
+
+    /** Throws if another socket that shares this port through SO_REUSEADDR has started to listen. */
+    public void checkCanListen() throws BindException {
+        stack.checkCanListen(binding);
     }
 
     /**
      * Listens on this port.
      *
-     * @param backlog how many connections may wait to be accepted; who comes then is left to try again
+     * @param backlog how many connections may wait to be accepted; further clients have to retry
      */
     public TcpListener listen(int backlog) {
         checkArgument(backlog > 0, "backlog must be positive, is %s", backlog);
         use();
-        return stack.listen(this, backlog);
+        return stack.listen(binding, backlog);
     }
 
     /** Connects from this port. The connection is there once {@link TcpConnection#finishConnect} says so. */
     public TcpConnection connect(HostPort remote) throws BindException {
+        return connectTo(Endpoint.of(remote));
+    }
+
+    /** Connects to a particular address, which {@link NetworkStack#checkRoute} must accept. */
+    public TcpConnection connectTo(Endpoint remote) throws BindException {
         use();
-        return stack.connect(this, remote);
+        return stack.connect(binding, remote);
     }
 
     /** Frees the port, if it was not used. */
     public void close() {
         if (!isUsed) {
             use();
-            stack.free(this);
+            stack.free(binding);
         }
     }
 
     private void use() {
-        checkState(!isUsed, "port %s is in use, or closed", number);
+        checkState(!isUsed, "port %s is in use, or closed", binding.port);
         isUsed = true;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.stack;
 
+import dev.ariadne.sim.stack.Memberships.Group;
 import java.io.IOException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
@@ -7,54 +8,102 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A UDP port. What is sent may be lost, repeated and overtaken, as the network has it; what arrives damaged is dropped, as is what finds
- * the buffer of the receiver full.
+ * A bound UDP socket. The network may lose, duplicate and reorder its datagrams. The receiver drops a datagram that is corrupt or does
+ * not fit into the receive buffer.
  */
 public final class UdpSocket {
-    private static final int DATA_MAX = 65_507;
+    private static final int IPV4_DATA_MAX = 65_507;
+    private static final int IPV6_DATA_MAX = 65_527;
 
+    final Binding binding;
     private final NetworkStack stack;
-    private final HostPort local;
-    private final int bufferBytes;
+    private final Memberships memberships = new Memberships();
     private final ArrayDeque<Datagram> received = new ArrayDeque<>();
     private int receivedBytes;
 
-    /** The only one it exchanges anything with; null for anybody. */
-    private @Nullable HostPort peer;
+    /** The only endpoint from which datagrams are accepted; null if the socket is not connected. */
+    private @Nullable Endpoint peer;
 
     private boolean isUnreachable;
     private boolean isClosed;
     private Runnable onChange = () -> {};
 
-    UdpSocket(NetworkStack stack, HostPort local, int bufferBytes) {
+    UdpSocket(NetworkStack stack, Binding binding) {
         this.stack = stack;
-        this.local = local;
-        this.bufferBytes = bufferBytes;
+        this.binding = binding;
     }
 
     public HostPort local() {
-        return local;
+        return stack.hostPort(localEndpoint());
     }
 
-    /** Exchanges datagrams with one peer alone from now on, and hears if nobody has its port; with anybody for null. */
+    /** Returns the bound address and port. While the socket is connected, the source address replaces a wildcard. */
+    public Endpoint localEndpoint() {
+        IpAddress bound = binding.address;
+        return new Endpoint(peer != null && bound.isWildcard() ? stack.source(bound, peer.address()) : bound, binding.port);
+    }
+
+    /** Accepts datagrams only from the given peer, and reports when its port is unreachable. Null disconnects the socket. */
     public void connect(@Nullable HostPort to) {
+        connectTo(to == null ? null : Endpoint.of(to));
+    }
+
+    /** Like {@link #connect}, for a peer at a particular address. */
+    public void connectTo(@Nullable Endpoint to) {
         peer = to;
         isUnreachable = false;
     }
 
     public @Nullable HostPort peer() {
-        return peer;
+        return peer == null ? null : stack.hostPort(peer);
+    }
+
+    public void configure(SocketSettings settings) {
+        binding.settings = settings;
+    }
+
+    public Memberships memberships() {
+        return memberships;
     }
 
     public void send(HostPort to, byte[] data) throws IOException {
-        check();
-        if (data.length > DATA_MAX) {
-            throw new SocketException("Message too long");
-        }
-        stack.send(to.host(), Packet.single(Packet.UDP, local.port(), to.port(), data.clone()));
+        sendTo(Endpoint.of(to), data);
     }
 
-    /** The datagram that waits longest, or null if none does. */
+    /** Sends a datagram to a unicast address, which {@link NetworkStack#checkRoute} must accept. */
+    public void sendTo(Endpoint to, byte[] data) throws IOException {
+        stack.send(stack.source(binding.address, to.address()), to.address(), packet(to.address(), to.port(), data));
+    }
+
+    /**
+     * Sends a datagram to a multicast group or a broadcast address. Each host gets its own copy, which is subject to the faults of its
+     * link.
+     *
+     * @param toThisHost whether the sockets of this host receive the datagram
+     * @param toOtherHosts whether the datagram leaves this host; ignored on the loopback interface
+     */
+    public void sendToGroup(Group group, int port, byte[] data, boolean toThisHost, boolean toOtherHosts)
+            throws IOException {
+        Packet packet = packet(group.address(), port, data);
+        IpAddress loopback = group.address().isIpv4() ? IpAddress.LOOPBACK_IPV4 : IpAddress.LOOPBACK_IPV6;
+        IpAddress source = stack.source(binding.address, group.onLoopback() ? loopback : group.address());
+        if (toThisHost) {
+            stack.loopBack(source, group, packet);
+        }
+        if (toOtherHosts && !group.onLoopback()) {
+            stack.sendToNeighbours(packet.toGroup(group.address()));
+        }
+    }
+
+    private Packet packet(IpAddress to, int port, byte[] data) throws IOException {
+        check();
+        if (data.length > (to.isIpv4() ? IPV4_DATA_MAX : IPV6_DATA_MAX)) {
+            throw new SocketException("Message too long");
+        }
+        return Packet.single(Packet.UDP, binding.port, port, data.clone());
+    }
+
+    /** Returns the oldest datagram, or null if there is none. */
     public @Nullable Datagram receive() throws IOException {
         Datagram first = received.poll();
         if (first == null) {
@@ -65,12 +114,18 @@ public final class UdpSocket {
         return first;
     }
 
-    /** Whether {@link #receive} would give something, or throw. */
+    /** Returns the length of the oldest datagram, or 0 if there is none. */
+    public int available() {
+        Datagram first = received.peek();
+        return first == null ? 0 : first.data().length;
+    }
+
+    /** Returns whether {@link #receive} would return a datagram or throw. */
     public boolean isReadable() {
         return !received.isEmpty() || isUnreachable;
     }
 
-    /** Calls this, from now on, whenever more can be received, or a peer was found unreachable. */
+    /** Sets the callback that runs when a datagram arrives or the peer turns out to be unreachable. */
     public void onChange(Runnable hook) {
         onChange = hook;
     }
@@ -92,19 +147,25 @@ public final class UdpSocket {
         }
     }
 
-    void receive(HostPort from, Packet p) {
-        boolean isStranger = peer != null && !peer.equals(from);
-        if (isStranger) {
-            return;
-        }
-        if (p.is(Packet.UNREACHABLE)) {
+    boolean acceptsPeer(Endpoint from) {
+        return peer == null || peer.equals(from);
+    }
+
+    /** Ranks sockets that accept the same datagram. A connected socket comes first, then the more specific address. */
+    int rank() {
+        return peer != null ? 3 : binding.address.specificity();
+    }
+
+    /** @param data the datagram, or null if the sender reports that its port is unreachable */
+    void receive(Endpoint from, byte @Nullable [] data) {
+        if (data == null) {
             if (peer != null) {
                 isUnreachable = true;
                 onChange.run();
             }
-        } else if (received.isEmpty() || receivedBytes + p.data.length <= bufferBytes) {
-            received.add(new Datagram(from, p.data));
-            receivedBytes += p.data.length;
+        } else if (received.isEmpty() || receivedBytes + data.length <= binding.settings.receiveBufferBytes()) {
+            received.add(new Datagram(stack.hostPort(from), from, data));
+            receivedBytes += data.length;
             onChange.run();
         }
     }

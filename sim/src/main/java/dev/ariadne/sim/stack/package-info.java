@@ -1,10 +1,10 @@
 /**
- * The network as programs know it, between processes of a simulation: TCP connections and UDP sockets, made of the datagrams of {@link
- * dev.ariadne.sim.network.SimNetwork} through a {@link dev.ariadne.sim.process.Host}. So whatever happens to datagrams happens to
- * them, and shows as it would on a real network: as delay, as a reset, as a timeout.
+ * TCP connections and UDP sockets between the processes of a simulation. The stack sends its packets as datagrams of {@link
+ * dev.ariadne.sim.network.SimNetwork} through a {@link dev.ariadne.sim.process.Host}, so network faults appear as they would on a real
+ * network: as delays, resets and timeouts.
  *
- * <p>Left out are: congestion control beyond what follows a loss, fast retransmission, urgent data, and TIME_WAIT, which places in the
- * stream make needless that begin anywhere in 62 bits.
+ * <p>The stack has no fast retransmission and no congestion control except a slow start after a loss. TIME_WAIT is unnecessary because
+ * initial sequence numbers are random 62-bit values.
  */
 @NullMarked
 package dev.ariadne.sim.stack;
