@@ -14,6 +14,11 @@ abstract class Descriptor {
     /** The sets that it is in. */
     final List<Watcher> watchers = new ArrayList<>(1);
 
+    final PollingLoop polling = new PollingLoop();
+
+    /** Whether a write waits until it has written everything. For other calls the JDK does the waiting. */
+    boolean isBlocking = true;
+
     /** Set when it is about to be closed while threads use it. */
     private boolean isReleased;
 
@@ -42,6 +47,19 @@ abstract class Descriptor {
     }
 
     void close() {}
+
+    /** Returns how long {@link #close} should wait for {@link #isFlushed}. */
+    long lingerMillis() {
+        return 0;
+    }
+
+    boolean isFlushed() {
+        return true;
+    }
+
+    final boolean isReleased() {
+        return isReleased;
+    }
 
     final void release() {
         isReleased = true;

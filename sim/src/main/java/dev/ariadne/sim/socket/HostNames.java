@@ -3,10 +3,12 @@ package dev.ariadne.sim.socket;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Ascii;
+import dev.ariadne.sim.stack.IpAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,7 @@ public final class HostNames {
         try {
             return InetAddress.getByAddress(name, address);
         } catch (UnknownHostException e) {
-            throw new AssertionError(e); // it is four bytes long
+            throw new AssertionError(e); // the length is 4 or 16
         }
     }
 
@@ -73,20 +75,23 @@ public final class HostNames {
         if (Ascii.equalsIgnoreCase(name, "localhost")) {
             return loopback(name);
         }
-        Integer host = hosts.get(Ascii.toLowerCase(name));
+        if (Ascii.equalsIgnoreCase(name, "ip6-localhost") || Ascii.equalsIgnoreCase(name, "ip6-loopback")) {
+            return address(name, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1);
+        }
+        Integer host = hosts.get(Ascii.toLowerCase(name.endsWith(".") ? name.substring(0, name.length() - 1) : name));
         return host == null ? null : address(name, NETWORK, 0, host >> 8, host & 0xff);
     }
 
-    /** The name of a host; null if it has none. */
+    /** Returns the name for an address, or null if it has none. */
     @Nullable
-    String name(int host) {
-        return names.get(host);
+    String name(InetAddress address) {
+        return address.isLoopbackAddress()
+                ? "localhost"
+                : names.get(IpAddress.of(address).host());
     }
 
-    /** The host that has an address outside of itself; −1 for addresses of other networks. */
-    static int host(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        boolean isHere = bytes.length == 4 && bytes[0] == NETWORK && bytes[1] == 0;
-        return isHere ? (bytes[2] & 0xff) << 8 | (bytes[3] & 0xff) : -1;
+    /** Returns the numbers of all named hosts. */
+    List<Integer> numbers() {
+        return List.copyOf(names.keySet());
     }
 }

@@ -1,83 +1,131 @@
 package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.hook.NetCalls.GroupChange;
 import dev.ariadne.sim.stack.Datagram;
-import dev.ariadne.sim.stack.HostPort;
+import dev.ariadne.sim.stack.Endpoint;
+import dev.ariadne.sim.stack.IpAddress;
+import dev.ariadne.sim.stack.Memberships;
+import dev.ariadne.sim.stack.Memberships.Group;
 import dev.ariadne.sim.stack.NetworkStack;
 import dev.ariadne.sim.stack.UdpSocket;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A UDP socket. */
-final class PacketSocket extends SocketDescriptor {
+final class PacketSocket extends InetSocket {
+    /** A program can join groups before it binds the socket. */
+    private final Memberships memberships = new Memberships();
+
     private @Nullable UdpSocket socket;
 
-    PacketSocket(Addresses addresses, NetworkStack stack) {
-        super(addresses, stack, false);
+    /** The index of the interface on which multicasts are sent, or 0 for the default. */
+    int multicastInterface;
+
+    PacketSocket(NetworkStack stack, boolean isIpv6) {
+        super(stack, false, isIpv6);
     }
 
     @Override
-    void bind(int port) throws IOException {
-        socket = stack.bindUdp(port);
+    void bind(Endpoint local) throws IOException {
+        socket = stack.bindUdp(local, options.settings());
+        socket.memberships(memberships);
         socket.onChange(this::changed);
     }
 
-    private UdpSocket bound() throws IOException {
+    private UdpSocket boundSocket() throws IOException {
         if (socket == null) {
-            bind(0);
+            bind(new Endpoint(bound, 0));
         }
-        UdpSocket there = socket;
-        if (there == null) {
-            throw new AssertionError("not bound");
-        }
-        return there;
+        return Objects.requireNonNull(socket);
     }
 
     @Override
-    int port() {
-        return socket == null ? 0 : socket.local().port();
+    Endpoint local() {
+        return socket == null ? new Endpoint(bound, 0) : socket.localEndpoint();
     }
 
     @Override
-    boolean connect(InetAddress address, HostPort to) throws IOException {
-        bound().connect(to);
-        remote = new InetSocketAddress(address, to.port());
+    boolean connect(InetAddress address, int port) throws IOException {
+        boundSocket().connectTo(new Endpoint(route(address), port));
+        remote = new InetSocketAddress(address, port);
         return true;
     }
 
     void disconnect() throws IOException {
-        bound().connect(null);
+        boundSocket().connectTo(null);
         remote = null;
+    }
+
+    /** Returns the destination for an address, or throws if this socket cannot send to it. */
+    private IpAddress route(InetAddress address) throws SocketException {
+        IpAddress to = destination(address);
+        if (to.isBroadcast() && !options.isOn("SO_BROADCAST")) {
+            throw new BindException("Permission denied");
+        } else if (!to.isBroadcast() && !to.isMulticast()) {
+            stack.checkRoute(bound, to);
+        } else if (!to.isIpv4() && !usesLoopback(to)) {
+            throw new SocketException("Network is unreachable"); // eth0 has no IPv6 address
+        }
+        return to;
+    }
+
+    private boolean usesLoopback(IpAddress group) {
+        return group.isLoopback()
+                || bound.isLoopback()
+                || (group.isMulticast() && multicastInterface == NetCalls.LOOPBACK_INDEX);
     }
 
     void send(byte[] data, @Nullable InetSocketAddress to) throws IOException {
         InetSocketAddress receiver = to == null ? remote : to;
         if (receiver == null) {
             throw new IOException("Destination address required");
+        } else if (receiver.getPort() == 0) {
+            throw new SocketException("Invalid argument");
         }
-        HostPort found = addresses.find(receiver.getAddress(), receiver.getPort());
-        bound().send(found, data);
-        addresses.connects(port(), receiver.getAddress());
+        IpAddress address = route(receiver.getAddress());
+        if (address.isBroadcast() || address.isMulticast()) {
+            Group group = new Group(address, usesLoopback(address));
+            boolean toThisHost = address.isBroadcast() || group.onLoopback() || options.isOn("IP_MULTICAST_LOOP");
+            boolean toOtherHosts = address.isBroadcast() || options.number("IP_MULTICAST_TTL") > 0;
+            boundSocket().sendToGroup(group, receiver.getPort(), data, toThisHost, toOtherHosts);
+        } else {
+            boundSocket().sendTo(new Endpoint(address, receiver.getPort()), data);
+        }
+    }
+
+    void changeGroup(GroupChange change, InetAddress address, int index, @Nullable InetAddress source)
+            throws IOException {
+        Group group = new Group(IpAddress.of(address), index == NetCalls.LOOPBACK_INDEX);
+        IpAddress sender = source == null ? null : IpAddress.of(source);
+        switch (change) {
+            case JOIN -> memberships.join(group, sender);
+            case LEAVE -> memberships.leave(group, sender);
+            case BLOCK -> memberships.block(group, Objects.requireNonNull(sender), true);
+            case UNBLOCK -> memberships.block(group, Objects.requireNonNull(sender), false);
+        }
     }
 
     @Nullable
     DatagramPacket receive() throws IOException {
-        Datagram next = bound().receive();
-        if (next == null) {
-            return null;
-        }
-        InetAddress from = addresses.from(next.from());
-        return new DatagramPacket(
-                next.data(), next.data().length, from, next.from().port());
+        Datagram next = boundSocket().receive();
+        return next == null
+                ? null
+                : new DatagramPacket(
+                        next.data(), next.data().length, next.source().toSocketAddress());
     }
 
     @Override
     byte @Nullable [] read(int most) throws IOException {
         DatagramPacket next = receive();
-        return next == null ? null : next.getData();
+        return next == null ? null : Arrays.copyOf(next.getData(), Math.min(most, next.getLength()));
     }
 
     @Override
@@ -87,12 +135,21 @@ final class PacketSocket extends SocketDescriptor {
     }
 
     @Override
+    int available() {
+        return socket == null ? 0 : socket.available();
+    }
+
+    @Override
     int ready() {
         return socket != null && socket.isReadable() ? NetCalls.IN | NetCalls.OUT : NetCalls.OUT;
     }
 
     @Override
-    void shutdown(boolean input, boolean output) {}
+    void optionChanged(String name) {
+        if (socket != null) {
+            socket.configure(options.settings());
+        }
+    }
 
     @Override
     void close() {

@@ -1,59 +1,38 @@
 package dev.ariadne.sim.socket;
 
-import dev.ariadne.sim.stack.HostPort;
-import dev.ariadne.sim.stack.NetworkStack;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A socket, which has addresses and options. */
+/** A socket of any protocol family. */
 abstract class SocketDescriptor extends Descriptor {
-    final Addresses addresses;
-    final NetworkStack stack;
     final Options options;
 
-    /** What it was bound to, which may be any address of its host. */
-    private InetAddress bound = HostNames.any();
+    SocketDescriptor(boolean isTcp) {
+        options = new Options(isTcp);
+    }
 
-    /** Who it is connected to, or will be; null for nobody. */
+    void listen(int backlog) throws IOException {
+        throw new IOException("Operation not supported");
+    }
+
+    /** Returns whether the socket is connected. Throws if the attempt failed. */
+    boolean finishConnect() throws IOException {
+        return true;
+    }
+
+    /** Returns the next connection, or null if none is waiting. */
     @Nullable
-    InetSocketAddress remote;
-
-    SocketDescriptor(Addresses addresses, NetworkStack stack, boolean isStream) {
-        this.addresses = addresses;
-        this.stack = stack;
-        options = new Options(isStream);
+    SocketDescriptor accept() throws IOException {
+        throw new IOException("Operation not supported");
     }
 
-    final void bind(InetAddress address, int port) throws IOException {
-        addresses.checkOwn(address);
-        bind(port);
-        bound = address;
+    void shutdown(boolean input, boolean output) {}
+
+    /** Applies the options after the program has set the named one. */
+    void optionChanged(String name) {}
+
+    /** Returns how many connections may wait to be accepted. Linux caps the backlog at somaxconn and queues one more. */
+    static int queueLength(int backlog) {
+        return Math.max(0, Math.min(backlog, 4_096)) + 1;
     }
-
-    abstract void bind(int port) throws IOException;
-
-    /** The port it is bound to; 0 before that. */
-    abstract int port();
-
-    /** Begins to connect. Returns whether that is done already. */
-    abstract boolean connect(InetAddress address, HostPort to) throws IOException;
-
-    final boolean connect(InetAddress address, int port) throws IOException {
-        HostPort to = addresses.find(address, port);
-        boolean isDone = connect(address, to);
-        addresses.connects(port(), address);
-        return isDone;
-    }
-
-    final InetSocketAddress local() {
-        InetSocketAddress other = remote;
-        InetAddress local = other == null || !bound.isAnyLocalAddress() ? bound : addresses.towards(other.getAddress());
-        return new InetSocketAddress(local, port());
-    }
-
-    abstract void shutdown(boolean input, boolean output);
-
-    void optionChanged() {}
 }

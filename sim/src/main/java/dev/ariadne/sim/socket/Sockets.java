@@ -2,39 +2,56 @@ package dev.ariadne.sim.socket;
 
 import static com.google.common.base.Verify.verify;
 
+import com.google.common.net.InetAddresses;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.process.Host;
+import dev.ariadne.sim.stack.Endpoint;
+import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.stack.NetworkStack;
-import dev.ariadne.sim.stack.StackSettings;
+import dev.ariadne.sim.stack.Ping;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.thread.WaitingThreads;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All that one incarnation of a process has open in the network, and in the place of it: what an operating system does for the JDK. */
+/** The sockets, pipes and selectors of one process. Implements the system calls that the JDK makes on them. */
 public final class Sockets extends NetCalls {
     /** Real descriptors are always smaller. */
     private static final int FIRST = 1 << 30;
 
     private static final long MILLI = 1_000_000;
 
+    /** A large write is copied in pieces of this size, so a full buffer does not cost a copy of all the data. */
+    private static final int PIECE_BYTES = 1 << 17;
+
+    private static final long PING_INTERVAL_NANOS = 1_000 * MILLI;
+
     private final Host host;
     private final NetworkStack stack;
-    private final Addresses addresses;
+    private final HostNames names;
+    private final TreeMap<String, UnixSocket> unixSockets = new TreeMap<>();
     private final TreeMap<Integer, Descriptor> open = new TreeMap<>();
     private int next = FIRST;
 
+    /** Counts successful reads, writes and accepts, to tell a busy selector from a spinning one. */
+    private long transfers;
+
     public Sockets(Host host, HostNames names) {
         this.host = host;
-        stack = new NetworkStack(host, StackSettings.USUAL);
-        addresses = new Addresses(names, host.id());
+        this.names = names;
+        stack = NetworkStack.forMachine(host, names::numbers);
+        IpAddress nameServer = IpAddress.of(InetAddresses.forString(HostNames.NAME_SERVER));
+        stack.serveUdp(new Endpoint(nameServer, NameServer.PORT), new NameServer(names)::respond);
     }
 
     /** What the network brings goes here. */
@@ -60,8 +77,24 @@ public final class Sockets extends NetCalls {
         return (SocketDescriptor) find(number);
     }
 
-    private StreamSocket stream(int number) {
-        return (StreamSocket) find(number);
+    private InetSocket inet(int number) {
+        return (InetSocket) find(number);
+    }
+
+    /** Returns a descriptor for a call that does not wait. First lets time pass if the caller is polling it in a loop. */
+    private Descriptor polled(int number) {
+        Descriptor found = find(number);
+        long pause = found.polling.pauseNanos(host.now());
+        if (pause > 0) {
+            found.waiting.await(thread(), pause, false);
+            found.polling.resumed(host.now());
+        }
+        return found;
+    }
+
+    private void transferred(Descriptor descriptor, boolean hasTransferred) {
+        descriptor.polling.polled(hasTransferred);
+        transfers += hasTransferred ? 1 : 0;
     }
 
     private static SimThread thread() {
@@ -75,43 +108,55 @@ public final class Sockets extends NetCalls {
 
     @Override
     public int socket(boolean isStream) {
-        return add(isStream ? new StreamSocket(addresses, stack) : new PacketSocket(addresses, stack));
+        return socket(isStream, false);
+    }
+
+    @Override
+    public int socket(boolean isStream, boolean isIpv6) {
+        return add(isStream ? new StreamSocket(stack, isIpv6) : new PacketSocket(stack, isIpv6));
+    }
+
+    @Override
+    public void configureBlocking(int descriptor, boolean isBlocking) {
+        find(descriptor).isBlocking = isBlocking;
     }
 
     @Override
     public void bind(int socket, InetAddress address, int port) throws IOException {
-        socket(socket).bind(address, port);
+        inet(socket).bind(address, port);
     }
 
     @Override
     public void listen(int socket, int backlog) throws IOException {
-        stream(socket).listen(backlog);
+        socket(socket).listen(backlog);
     }
 
     @Override
     public boolean connect(int socket, InetAddress address, int port) throws IOException {
-        return socket(socket).connect(address, port);
+        return inet(socket).connect(address, port);
     }
 
     @Override
     public boolean finishConnect(int socket) throws IOException {
-        return stream(socket).finishConnect();
+        return socket(socket).finishConnect();
     }
 
     @Override
     public int accept(int socket) throws IOException {
-        StreamSocket accepted = stream(socket).accept();
+        SocketDescriptor listener = (SocketDescriptor) polled(socket);
+        SocketDescriptor accepted = listener.accept();
+        transferred(listener, accepted != null);
         return accepted == null ? UNAVAILABLE : add(accepted);
     }
 
     @Override
     public InetSocketAddress localAddress(int socket) {
-        return socket(socket).local();
+        return inet(socket).local().toSocketAddress();
     }
 
     @Override
     public @Nullable InetSocketAddress remoteAddress(int socket) {
-        return socket(socket).remote;
+        return inet(socket).remote;
     }
 
     @Override
@@ -121,8 +166,12 @@ public final class Sockets extends NetCalls {
 
     @Override
     public void option(int socket, SocketOption<?> name, Object value) {
-        socket(socket).options.set(name, value);
-        socket(socket).optionChanged();
+        try {
+            socket(socket).options.set(name, value);
+        } catch (SocketException e) {
+            throw new UncheckedIOException(e);
+        }
+        socket(socket).optionChanged(name.name());
     }
 
     @Override
@@ -133,16 +182,17 @@ public final class Sockets extends NetCalls {
     @Override
     public @Nullable DatagramPacket receive(int socket) throws IOException {
         thread().point();
-        return ((PacketSocket) find(socket)).receive();
+        PacketSocket receiver = (PacketSocket) polled(socket);
+        DatagramPacket packet = receiver.receive();
+        transferred(receiver, packet != null);
+        return packet;
     }
 
     @Override
     public void send(int socket, byte[] data, @Nullable InetSocketAddress to) throws IOException {
-        if (to != null && to.getAddress().isMulticastAddress()) {
-            throw thread().refuse("a multicast");
-        }
         thread().point();
         ((PacketSocket) find(socket)).send(data, to);
+        transfers++;
     }
 
     @Override
@@ -150,12 +200,61 @@ public final class Sockets extends NetCalls {
         ((PacketSocket) find(socket)).disconnect();
     }
 
+    @Override
+    public void changeGroup(int socket, GroupChange change, InetAddress group, int index, @Nullable InetAddress source)
+            throws IOException {
+        ((PacketSocket) find(socket)).changeGroup(change, group, index, source);
+    }
+
+    @Override
+    public int multicastInterface(int socket) {
+        return ((PacketSocket) find(socket)).multicastInterface;
+    }
+
+    @Override
+    public void multicastInterface(int socket, int index) {
+        ((PacketSocket) find(socket)).multicastInterface = index;
+    }
+
+    // Unix domain sockets.
+
+    @Override
+    public int unixSocket() {
+        return add(new UnixSocket(unixSockets));
+    }
+
+    @Override
+    public void bindUnix(int socket, String path, String file) {
+        ((UnixSocket) find(socket)).bind(path, file);
+    }
+
+    @Override
+    public void connectUnix(int socket, String file) throws IOException {
+        thread().point();
+        UnixSocket client = (UnixSocket) find(socket);
+        while (!client.connect(file)) {
+            if (!client.isBlocking || client.isReleased()) {
+                throw new SocketException("Resource temporarily unavailable");
+            }
+            await(client, until(1)); // the listener's queue is full
+        }
+    }
+
+    @Override
+    public String unixPath(int socket, boolean ofPeer) {
+        UnixSocket found = (UnixSocket) find(socket);
+        return ofPeer ? found.peerPath : found.path;
+    }
+
     // Streams.
 
     @Override
     public byte @Nullable [] read(int descriptor, int most) throws IOException {
         thread().point();
-        return find(descriptor).readNow(most);
+        Descriptor source = polled(descriptor);
+        byte[] data = source.readNow(most);
+        transferred(source, data != null && data.length > 0);
+        return data;
     }
 
     @Override
@@ -165,8 +264,55 @@ public final class Sockets extends NetCalls {
     }
 
     @Override
+    public int write(int descriptor, Source data) throws IOException {
+        thread().point();
+        Descriptor sink = polled(descriptor);
+        int done = 0;
+        try {
+            do {
+                int length = Math.min(data.length() - done, PIECE_BYTES);
+                int count = sink.write(data.copy(done, length));
+                done += count;
+                if (count < length && !awaitWritable(sink)) {
+                    break;
+                }
+            } while (done < data.length());
+        } catch (IOException e) {
+            if (done == 0) {
+                throw e;
+            }
+            // As on Linux, this call reports the partial write and the next call fails.
+        }
+        transferred(sink, done > 0);
+        return done;
+    }
+
+    /** Waits until a blocking descriptor is writable. Returns false if it is non-blocking or is being closed. */
+    private boolean awaitWritable(Descriptor sink) {
+        while (sink.isBlocking && (sink.readyNow() & OUT) == 0) {
+            await(sink, Long.MAX_VALUE);
+        }
+        return sink.isBlocking && !sink.isReleased();
+    }
+
+    @Override
+    public boolean writeUrgent(int socket, byte value) throws IOException {
+        thread().point();
+        StreamSocket sink = (StreamSocket) find(socket);
+        while (!sink.writeUrgent(value)) {
+            if (!awaitWritable(sink)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
     public int available(int descriptor) {
-        return find(descriptor).available();
+        Descriptor source = polled(descriptor);
+        int available = source.available();
+        source.polling.polled(false); // a loop may wait for any number of bytes
+        return available;
     }
 
     @Override
@@ -181,6 +327,11 @@ public final class Sockets extends NetCalls {
         List.copyOf(closed.watchers).forEach(watcher -> watcher.forget(descriptor));
         closed.close();
         closed.release();
+        long until = until(closed.lingerMillis());
+        boolean hasTime = true;
+        while (hasTime && !closed.isFlushed()) {
+            hasTime = await(closed, until);
+        }
     }
 
     @Override
@@ -198,11 +349,12 @@ public final class Sockets extends NetCalls {
 
     @Override
     public int poll(int descriptor, int bits, long millis) {
-        Descriptor awaited = find(descriptor);
+        Descriptor awaited = polled(descriptor);
         long until = until(millis);
         while (true) {
             int ready = awaited.readyNow() & (bits | ERROR | HANG_UP);
             if (ready != 0 || !await(awaited, until)) {
+                awaited.polling.polled(ready != 0);
                 return ready;
             }
         }
@@ -220,18 +372,21 @@ public final class Sockets extends NetCalls {
 
     @Override
     public int[] await(int watcher, int most, long millis) {
-        Watcher awaited = (Watcher) find(watcher);
+        Watcher awaited = (Watcher) polled(watcher);
         long until = until(millis);
         while (true) {
             int[] ready = awaited.collect(most);
             if (ready.length > 0 || !await(awaited, until)) {
+                // A program also spins if it keeps selecting a key that is always ready, and does nothing with it.
+                awaited.polling.polled(ready.length > 0 && awaited.transfersSeen != transfers);
+                awaited.transfersSeen = transfers;
                 return ready;
             }
         }
     }
 
     private long until(long millis) {
-        return millis < 0 ? Long.MAX_VALUE : host.now() + millis * MILLI;
+        return millis < 0 || millis > Long.MAX_VALUE / 4 / MILLI ? Long.MAX_VALUE : host.now() + millis * MILLI;
     }
 
     /** Waits for a change. Returns false if the time is up. */
@@ -244,9 +399,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public InetAddress localHost() {
-        String name = addresses.names.name(host.id());
-        InetAddress found = name == null ? null : addresses.names.find(name);
-        return found == null ? HostNames.address(host.id()) : found;
+        return names.namedAddress(host.id());
     }
 
     @Override
@@ -261,7 +414,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public InetAddress[] addresses(String name) throws UnknownHostException {
-        InetAddress found = addresses.names.find(name);
+        InetAddress found = names.find(name);
         if (found == null) {
             throw new UnknownHostException(name + ": Name or service not known");
         }
@@ -270,10 +423,26 @@ public final class Sockets extends NetCalls {
 
     @Override
     public String name(InetAddress address) {
-        if (address.isLoopbackAddress()) {
-            return "localhost";
-        }
-        String name = addresses.names.name(HostNames.host(address));
+        String name = names.name(address);
         return name == null ? address.getHostAddress() : name;
+    }
+
+    @Override
+    public boolean isReachable(InetAddress address, boolean overLoopback, int millis) {
+        IpAddress target = IpAddress.of(address);
+        if (target.isWildcard() || stack.isLocal(target)) {
+            return true;
+        } else if (overLoopback || target.host() < 0 || target.isBroadcast()) {
+            return false;
+        }
+        WaitingThreads waiting = new WaitingThreads();
+        long until = until(millis);
+        try (Ping ping = stack.ping(target, waiting::wakeAll)) {
+            do {
+                ping.send();
+                waiting.await(thread(), Math.min(PING_INTERVAL_NANOS, until - host.now()), false);
+            } while (!ping.hasReply() && host.now() < until);
+            return ping.hasReply();
+        }
     }
 }

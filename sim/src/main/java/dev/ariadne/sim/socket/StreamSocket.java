@@ -1,7 +1,8 @@
 package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.hook.NetCalls;
-import dev.ariadne.sim.stack.HostPort;
+import dev.ariadne.sim.stack.Endpoint;
+import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.stack.NetworkStack;
 import dev.ariadne.sim.stack.TcpConnection;
 import dev.ariadne.sim.stack.TcpListener;
@@ -12,52 +13,55 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A TCP socket: fresh, bound, listening or connected. */
-final class StreamSocket extends SocketDescriptor {
+final class StreamSocket extends InetSocket {
     private static final long SECOND = 1_000_000_000;
 
     private @Nullable TcpPort port;
     private @Nullable TcpListener listener;
     private @Nullable TcpConnection connection;
 
-    StreamSocket(Addresses addresses, NetworkStack stack) {
-        super(addresses, stack, true);
+    StreamSocket(NetworkStack stack, boolean isIpv6) {
+        super(stack, true, isIpv6);
     }
 
     @Override
-    void bind(int number) throws IOException {
-        port = stack.bind(number);
+    void bind(Endpoint local) throws IOException {
+        port = stack.bind(local, options.settings());
     }
 
-    @Override
-    int port() {
-        TcpPort bound = port;
-        TcpConnection connected = connection;
-        return bound != null
-                ? bound.number()
-                : connected != null ? connected.local().port() : 0;
-    }
-
-    void listen(int backlog) throws IOException {
+    private TcpPort boundPort() throws IOException {
         if (port == null) {
-            bind(0);
+            bind(new Endpoint(bound, 0));
         }
-        if (listener == null && port != null) {
-            listener = port.listen(backlog);
+        return Objects.requireNonNull(port);
+    }
+
+    @Override
+    Endpoint local() {
+        return connection != null ? connection.localEndpoint() : new Endpoint(bound, port == null ? 0 : port.number());
+    }
+
+    @Override
+    void listen(int backlog) throws IOException {
+        if (listener == null) {
+            boundPort().checkCanListen();
+            listener = boundPort().listen(queueLength(backlog));
             listener.onChange(this::changed);
         }
     }
 
     @Override
-    boolean connect(InetAddress address, HostPort to) throws IOException {
-        if (port == null) {
-            bind(0);
+    boolean connect(InetAddress address, int toPort) throws IOException {
+        IpAddress to = destination(address);
+        stack.checkRoute(bound, to);
+        if (toPort == 0) {
+            throw new ConnectException("Connection refused");
         }
-        if (port != null) {
-            use(port.connect(to), new InetSocketAddress(address, to.port()));
-        }
+        use(boundPort().connectTo(new Endpoint(to, toPort)), new InetSocketAddress(address, toPort));
         return false;
     }
 
@@ -65,14 +69,15 @@ final class StreamSocket extends SocketDescriptor {
         connection = made;
         remote = to;
         made.onChange(this::changed);
-        optionChanged();
+        applyOptions(made);
     }
 
+    @Override
     boolean finishConnect() throws ConnectException {
         return connection != null && connection.finishConnect();
     }
 
-    /** The next connection; null if there is none at present. */
+    @Override
     @Nullable
     StreamSocket accept() throws IOException {
         if (listener == null) {
@@ -82,9 +87,9 @@ final class StreamSocket extends SocketDescriptor {
         if (accepted == null) {
             return null;
         }
-        StreamSocket socket = new StreamSocket(addresses, stack);
-        InetAddress from = addresses.from(accepted.remote());
-        socket.use(accepted, new InetSocketAddress(from, accepted.remote().port()));
+        StreamSocket socket = new StreamSocket(stack, isIpv6);
+        socket.options.inherit(options);
+        socket.use(accepted, accepted.remoteEndpoint().toSocketAddress());
         return socket;
     }
 
@@ -126,15 +131,49 @@ final class StreamSocket extends SocketDescriptor {
         return connection == null ? 0 : connection.available();
     }
 
-    @Override
-    void optionChanged() {
-        if (connection != null) {
-            connection.noDelay(options.isOn("TCP_NODELAY"));
-            connection.keepAlive(
-                    options.isOn("SO_KEEPALIVE") ? options.number("TCP_KEEPIDLE") * SECOND : 0,
-                    options.number("TCP_KEEPINTERVAL") * SECOND,
-                    options.number("TCP_KEEPCOUNT"));
+    /** Sends one byte of urgent data. Returns false if the send buffer is full. */
+    boolean writeUrgent(byte value) throws IOException {
+        if (connection == null) {
+            throw new SocketException("Broken pipe");
         }
+        return connection.writeUrgent(value);
+    }
+
+    @Override
+    void optionChanged(String name) {
+        if (port != null) {
+            port.configure(options.settings());
+        }
+        if (connection == null) {
+            return;
+        }
+        applyOptions(connection);
+        if (name.equals("TCP_QUICKACK") && options.isOn(name)) {
+            connection.acknowledgeNow();
+        } else if (name.equals("SO_SNDBUF") || name.equals("SO_OOBINLINE")) {
+            changed();
+        }
+    }
+
+    private void applyOptions(TcpConnection to) {
+        to.configure(options.settings());
+        to.linger(options.number("SO_LINGER"));
+        to.readUrgent(options.isOn("SO_OOBINLINE"));
+        to.noDelay(options.isOn("TCP_NODELAY"));
+        to.keepAlive(
+                options.isOn("SO_KEEPALIVE") ? options.number("TCP_KEEPIDLE") * SECOND : 0,
+                options.number("TCP_KEEPINTERVAL") * SECOND,
+                options.number("TCP_KEEPCOUNT"));
+    }
+
+    @Override
+    long lingerMillis() {
+        return 1_000L * Math.max(0, options.number("SO_LINGER"));
+    }
+
+    @Override
+    boolean isFlushed() {
+        return connection == null || connection.isFlushed();
     }
 
     @Override
@@ -156,8 +195,6 @@ final class StreamSocket extends SocketDescriptor {
             if (port != null) {
                 port.close();
             }
-        } else if (options.number("SO_LINGER") == 0) {
-            connection.abort();
         } else {
             connection.close();
         }

@@ -17,6 +17,9 @@ final class Watcher extends Descriptor {
 
     private final TreeMap<Integer, Watched> all = new TreeMap<>();
 
+    /** The number of transfers that the process had made when it last waited on this set. */
+    long transfersSeen;
+
     private static final class Watched {
         final Descriptor descriptor;
         int bits;

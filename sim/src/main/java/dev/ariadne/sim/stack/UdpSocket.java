@@ -17,7 +17,7 @@ public final class UdpSocket {
 
     final Binding binding;
     private final NetworkStack stack;
-    private final Memberships memberships = new Memberships();
+    private Memberships memberships = new Memberships();
     private final ArrayDeque<Datagram> received = new ArrayDeque<>();
     private int receivedBytes;
 
@@ -62,7 +62,12 @@ public final class UdpSocket {
         binding.settings = settings;
     }
 
-    public Memberships memberships() {
+    /** Replaces the multicast groups of this socket. The socket also follows later changes to the given object. */
+    public void memberships(Memberships joined) {
+        memberships = joined;
+    }
+
+    Memberships memberships() {
         return memberships;
     }
 

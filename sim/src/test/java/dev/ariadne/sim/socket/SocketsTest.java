@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import programs.AddressCases;
 import programs.AsynchronousCases;
 import programs.ChannelCases;
 import programs.DatagramCases;
@@ -23,7 +24,7 @@ import programs.WaysOut;
 
 class SocketsTest {
     @ParameterizedTest
-    @ValueSource(classes = {SocketCases.class, ChannelCases.class, DatagramCases.class, AsynchronousCases.class})
+    @ValueSource(classes = {SocketCases.class, ChannelCases.class, DatagramCases.class, AsynchronousCases.class, AddressCases.class})
     void a_program_finds_what_it_finds_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
             sim.machine("one").main(program.getName());
@@ -72,14 +73,7 @@ class SocketsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "join, java.net.MulticastSocket.joinGroup",
-        "join-channel, sun.nio.ch.DatagramChannelImpl.join",
-        "send, java.net.DatagramSocket.send",
-        "unix, java.nio.channels.SocketChannel.open",
-        "reachable, java.net.InetAddress.isReachable",
-        "inherited, java.lang.System.inheritedChannel"
-    })
+    @CsvSource("inherited, java.lang.System.inheritedChannel")
     void a_call_that_would_leave_the_network_ends_the_run(String way, String call) {
         Played played = Played.of(7, sim -> {
             sim.machine("one").main(WaysOut.class.getName(), way);

@@ -45,6 +45,8 @@ final class NetRules {
     static void add(Rules rules) {
         sockets(rules);
         bytes(rules);
+        multicast(rules);
+        unixDomain(rules);
         waiting(rules);
         names(rules);
         interfaces(rules);
@@ -98,6 +100,7 @@ final class NetRules {
         rules.call(net + "shutdown(" + DESCRIPTOR + "I)V", "SocketHooks.shutdown");
         rules.call(net + "poll(" + DESCRIPTOR + "IJ)I", "SocketHooks.poll");
         rules.call(net + "pollConnect(" + DESCRIPTOR + "J)Z", "SocketHooks.pollConnect");
+        rules.call(net + "sendOOB(" + DESCRIPTOR + "B)I", "SocketHooks.sendOOB");
         rules.call(net + "available(" + DESCRIPTOR + ")I", "SocketHooks.available");
         rules.call(CH + "UnixAsynchronousSocketChannelImpl.checkConnect(I)V", "SocketHooks.checkConnect");
     }
@@ -126,6 +129,51 @@ final class NetRules {
         }
     }
 
+    private static void multicast(Rules rules) {
+        for (String method : new String[] {
+            "join4(%sIII)I",
+            "drop4(%sIII)V",
+            "block4(%sIII)I",
+            "unblock4(%sIII)V",
+            "join6(%s[BI[B)I",
+            "drop6(%s[BI[B)V",
+            "block6(%s[BI[B)I",
+            "unblock6(%s[BI[B)V"
+        }) {
+            rules.answer(CH + "Net." + method.replace("%s", DESCRIPTOR), "MulticastHooks." + nameOf(method));
+        }
+        for (String version : new String[] {"4", "6"}) {
+            rules.call(
+                    CH + "Net.setInterface" + version + "(" + DESCRIPTOR + "I)V",
+                    "MulticastHooks.setInterface" + version);
+            rules.call(
+                    CH + "Net.getInterface" + version + "(" + DESCRIPTOR + ")I",
+                    "MulticastHooks.getInterface" + version);
+        }
+    }
+
+    private static void unixDomain(Rules rules) {
+        String address = "Ljava/net/UnixDomainSocketAddress;";
+        String path = "Ljava/nio/file/Path;";
+        for (String method : new String[] {
+            "socket()" + DESCRIPTOR,
+            "bind(" + DESCRIPTOR + path + ")V",
+            "connect(" + DESCRIPTOR + path + ")I",
+            "accept(" + DESCRIPTOR + DESCRIPTOR + "[Ljava/lang/String;)I",
+            "localAddress(" + DESCRIPTOR + ")" + address,
+            "generateTempName()" + address
+        }) {
+            rules.answer(CH + "UnixDomainSockets." + method, "UnixSocketHooks." + nameOf(method));
+        }
+        rules.answer("java/net/UnixDomainSocketAddress.of(" + path + ")" + address, "UnixSocketHooks.address");
+        rules.read(CH + "UnixDomainSockets.UNNAMED", "UnixSocketHooks.unnamed");
+        rules.read(CH + "UnixDomainSockets$UnnamedHolder.UNNAMED", "UnixSocketHooks.unnamed");
+    }
+
+    private static String nameOf(String method) {
+        return method.substring(0, method.indexOf('('));
+    }
+
     private static void waiting(Rules rules) {
         rules.call(CH + "EPoll.create()I", "PollHooks.create");
         rules.call(CH + "EPoll.ctl(IIII)I", "PollHooks.ctl");
@@ -151,6 +199,14 @@ final class NetRules {
         String named = address + ".getHostFromNameService(L" + address + ";";
         for (String method : new String[] {"getLocalHost", "getLoopbackAddress", "anyLocalAddress"}) {
             rules.answer(address + "." + method + "()L" + address + ";", "NetHooks." + method);
+        }
+        for (String type : new String[] {"java/net/Inet4AddressImpl", "java/net/Inet6AddressImpl"}) {
+            rules.answer(type + ".loopbackAddress()L" + address + ";", "NetHooks.loopbackAddress");
+            rules.answer(
+                    type + ".isReachable(L" + address + ";ILjava/net/NetworkInterface;I)Z", "NetHooks.isReachable");
+        }
+        for (String method : new String[] {"nameservers", "searchlist"}) {
+            rules.answer("sun/net/dns/ResolverConfigurationImpl." + method + "()Ljava/util/List;", "NetHooks." + method);
         }
         rules.refuse("java/net/AbstractPlainSocketImpl.socketCreate(ZZ)V");
         rules.refuse("java/net/AbstractPlainDatagramSocketImpl.datagramSocketCreate()V");
@@ -179,7 +235,7 @@ final class NetRules {
             "getHardwareAddress()[B",
             "getMTU()I"
         }) {
-            rules.answer(type + "." + method, "InterfaceHooks." + method.substring(0, method.indexOf('(')));
+            rules.answer(type + "." + method, "InterfaceHooks." + nameOf(method));
         }
     }
 

@@ -19,8 +19,13 @@ public final class DatagramHooks {
             Native.of(CHANNEL, "disconnect0", void.class, FileDescriptor.class, boolean.class);
 
     private static final short INET = 2;
+    private static final short INET6 = 10;
     private static final int PORT = 2;
     private static final int ADDRESS = 4;
+    private static final int ADDRESS6 = 8;
+
+    /** The size of {@code struct sockaddr_in6}. */
+    private static final int SOCKADDR6_BYTES = 28;
 
     private DatagramHooks() {}
 
@@ -35,10 +40,12 @@ public final class DatagramHooks {
             if (packet == null) {
                 return NetCalls.UNAVAILABLE;
             }
-            Guest.UNSAFE.putShort(from, INET);
+            byte[] sender = packet.getAddress().getAddress();
+            Guest.UNSAFE.setMemory(from, SOCKADDR6_BYTES, (byte) 0);
+            Guest.UNSAFE.putShort(from, sender.length == 4 ? INET : INET6);
             Guest.UNSAFE.putByte(from + PORT, (byte) (packet.getPort() >> 8));
             Guest.UNSAFE.putByte(from + PORT + 1, (byte) packet.getPort());
-            Memory.write(from + ADDRESS, packet.getAddress().getAddress(), 0, 4);
+            Memory.write(from + (sender.length == 4 ? ADDRESS : ADDRESS6), sender, 0, sender.length);
             return put(packet, address, length);
         } finally {
             guest.inside = false;
@@ -62,7 +69,8 @@ public final class DatagramHooks {
 
     private static InetSocketAddress address(long at) throws IOException {
         byte[] bytes = Memory.read(at, 8);
-        byte[] host = {bytes[ADDRESS], bytes[ADDRESS + 1], bytes[ADDRESS + 2], bytes[ADDRESS + 3]};
+        byte[] host =
+                Guest.UNSAFE.getShort(at) == INET ? Memory.read(at + ADDRESS, 4) : Memory.read(at + ADDRESS6, 16);
         int port = (bytes[PORT] & 0xff) << 8 | (bytes[PORT + 1] & 0xff);
         return new InetSocketAddress(InetAddress.getByAddress(host), port);
     }

@@ -2,7 +2,6 @@ package dev.ariadne.sim.hook;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +21,20 @@ public final class InterfaceHooks {
     private InterfaceHooks() {}
 
     private static List<NetworkInterface> all() {
+        boolean hasIpv6 = SocketHooks.isIPv6Available();
         Guest guest = Descriptors.enter();
         try {
             List<NetworkInterface> all = new ArrayList<>();
-            all.add(make(LOOPBACK, 1, guest.net().loopback(), 8));
-            all.add(make("eth0", 2, guest.net().localHost(), 16));
+            List<InterfaceAddress> local = new ArrayList<>();
+            local.add(binding(guest.net().loopback().getAddress(), 8, false));
+            if (hasIpv6) {
+                byte[] loopback = new byte[16];
+                loopback[15] = 1;
+                local.add(binding(loopback, 128, false));
+            }
+            all.add(make(LOOPBACK, NetCalls.LOOPBACK_INDEX, local));
+            InterfaceAddress own = binding(guest.net().localHost().getAddress(), 16, true);
+            all.add(make("eth0", NetCalls.ETHERNET_INDEX, List.of(own)));
             return all;
         } catch (ReflectiveOperationException | UnknownHostException e) {
             throw new IllegalStateException("cannot make a network interface on JDK " + Runtime.version(), e);
@@ -34,27 +43,33 @@ public final class InterfaceHooks {
         }
     }
 
-    private static NetworkInterface make(String name, int index, InetAddress address, int prefix)
-            throws ReflectiveOperationException, UnknownHostException {
-        byte[] bytes = address.getAddress();
-        InetAddress plain = InetAddress.getByAddress(bytes);
+    private static NetworkInterface make(String name, int index, List<InterfaceAddress> bindings)
+            throws ReflectiveOperationException {
+        InetAddress[] addresses = new InetAddress[bindings.size()];
+        for (int i = 0; i < addresses.length; i++) {
+            addresses[i] = bindings.get(i).getAddress();
+        }
         Constructor<NetworkInterface> constructor =
                 NetworkInterface.class.getDeclaredConstructor(String.class, int.class, InetAddress[].class);
         constructor.setAccessible(true);
-        NetworkInterface made = constructor.newInstance(name, index, new InetAddress[] {plain});
+        NetworkInterface made = constructor.newInstance(name, index, addresses);
         set(made, "displayName", name);
         set(made, "childs", new NetworkInterface[0]);
-        Constructor<InterfaceAddress> binding = InterfaceAddress.class.getDeclaredConstructor();
-        binding.setAccessible(true);
-        InterfaceAddress bound = binding.newInstance();
-        set(bound, "address", plain);
-        set(bound, "maskLength", (short) prefix);
-        if (!name.equals(LOOPBACK)) {
-            byte[] broadcast = {bytes[0], bytes[1], -1, -1};
-            set(bound, "broadcast", (Inet4Address) InetAddress.getByAddress(broadcast));
-        }
-        set(made, "bindings", new InterfaceAddress[] {bound});
+        set(made, "bindings", bindings.toArray(new InterfaceAddress[0]));
         return made;
+    }
+
+    private static InterfaceAddress binding(byte[] address, int prefix, boolean hasBroadcast)
+            throws ReflectiveOperationException, UnknownHostException {
+        Constructor<InterfaceAddress> constructor = InterfaceAddress.class.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        InterfaceAddress binding = constructor.newInstance();
+        set(binding, "address", InetAddress.getByAddress(address));
+        set(binding, "maskLength", (short) prefix);
+        if (hasBroadcast) {
+            set(binding, "broadcast", InetAddress.getByAddress(new byte[] {address[0], address[1], -1, -1}));
+        }
+        return binding;
     }
 
     private static void set(Object object, String name, Object value) throws ReflectiveOperationException {
@@ -72,6 +87,7 @@ public final class InterfaceHooks {
     }
 
     public static @Nullable NetworkInterface getByName(String name) {
+        Objects.requireNonNull(name);
         for (NetworkInterface each : all()) {
             if (each.getName().equals(name)) {
                 return each;
@@ -81,6 +97,9 @@ public final class InterfaceHooks {
     }
 
     public static @Nullable NetworkInterface getByIndex(int index) {
+        if (index < 0) {
+            throw new IllegalArgumentException("Interface index can't be negative");
+        }
         for (NetworkInterface each : all()) {
             if (each.getIndex() == index) {
                 return each;
@@ -90,8 +109,9 @@ public final class InterfaceHooks {
     }
 
     public static @Nullable NetworkInterface getByInetAddress(InetAddress address) {
+        Objects.requireNonNull(address);
         for (NetworkInterface each : all()) {
-            if (each.getInetAddresses().nextElement().equals(address)) {
+            if (Collections.list(each.getInetAddresses()).contains(address)) {
                 return each;
             }
         }
@@ -115,7 +135,7 @@ public final class InterfaceHooks {
     }
 
     public static boolean supportsMulticast(NetworkInterface of) {
-        return false;
+        return !isLoopback(of);
     }
 
     /** One that is given locally, with the address in it. */

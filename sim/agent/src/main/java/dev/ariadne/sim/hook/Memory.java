@@ -6,9 +6,6 @@ import jdk.internal.misc.Unsafe;
 final class Memory {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    /** Most that is written at once of several buffers. */
-    private static final int GATHERED_MAX = 1 << 17;
-
     private static final int WORD = UNSAFE.addressSize();
 
     /** Where the bytes of an array begin. */
@@ -54,14 +51,41 @@ final class Memory {
     }
 
     static byte[] gather(long vector, int count) {
-        byte[] bytes = new byte[Math.min(length(vector, count), GATHERED_MAX)];
-        int done = 0;
-        for (int i = 0; done < bytes.length; i++) {
-            int length = Math.min(lengthAt(vector, i), bytes.length - done);
-            UNSAFE.copyMemory(null, addressAt(vector, i), bytes, BYTES + done, length);
-            done += length;
+        return source(vector, count).copy(0, length(vector, count));
+    }
+
+    /** Returns the bytes of all buffers of a vector as the source of a write. */
+    static NetCalls.Source source(long vector, int count) {
+        return new Gathered(vector, count, length(vector, count));
+    }
+
+    /** Returns the bytes of one buffer as the source of a write. */
+    static NetCalls.Source range(long address, int length) {
+        return new Range(address, length);
+    }
+
+    private record Range(long address, int length) implements NetCalls.Source {
+        @Override
+        public byte[] copy(int offset, int wanted) {
+            return read(address + offset, wanted);
         }
-        return bytes;
+    }
+
+    private record Gathered(long vector, int count, int length) implements NetCalls.Source {
+        @Override
+        public byte[] copy(int offset, int wanted) {
+            byte[] bytes = new byte[wanted];
+            int toSkip = offset;
+            int done = 0;
+            for (int i = 0; done < wanted; i++) {
+                int skipped = Math.min(toSkip, lengthAt(vector, i));
+                int taken = Math.min(lengthAt(vector, i) - skipped, wanted - done);
+                UNSAFE.copyMemory(null, addressAt(vector, i) + skipped, bytes, BYTES + done, taken);
+                toSkip -= skipped;
+                done += taken;
+            }
+            return bytes;
+        }
     }
 
     /** Returns how many bytes found room. */

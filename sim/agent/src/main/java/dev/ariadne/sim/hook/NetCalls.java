@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the JDK asks its operating system for to make sockets, channels and selectors. They have descriptors, which no real file ever
- * has. Nothing waits but {@link #poll} and {@link #await}.
+ * has. Only polls, blocking writes, lingering closes and pings wait.
  */
 public abstract class NetCalls {
     /** In the place of a number of bytes at the end of a stream. */
@@ -34,10 +34,35 @@ public abstract class NetCalls {
     /** With {@link #watch}: tell of it once. */
     public static final int ONCE = 1 << 30;
 
+    // Indexes of the network interfaces.
+
+    public static final int LOOPBACK_INDEX = 1;
+    public static final int ETHERNET_INDEX = 2;
+
+    /** A change to a socket's membership in a multicast group. */
+    public enum GroupChange {
+        JOIN,
+        LEAVE,
+        BLOCK,
+        UNBLOCK
+    }
+
+    /** The bytes of a write, which are copied only as far as they are needed. */
+    public interface Source {
+        int length();
+
+        byte[] copy(int offset, int length);
+    }
+
     // Sockets.
 
     /** Makes a socket for TCP, or else for UDP. */
     public abstract int socket(boolean isStream);
+
+    /** Creates a TCP or UDP socket. An IPv6 socket also handles IPv4 traffic. */
+    public abstract int socket(boolean isStream, boolean isIpv6);
+
+    public abstract void configureBlocking(int descriptor, boolean isBlocking);
 
     public abstract void bind(int socket, InetAddress address, int port) throws IOException;
 
@@ -72,6 +97,32 @@ public abstract class NetCalls {
 
     public abstract void disconnect(int socket) throws IOException;
 
+    /**
+     * Changes a socket's membership in a multicast group.
+     *
+     * @param index the interface, or 0 for the default
+     * @param source the sender that the change applies to, or null for all senders
+     */
+    public abstract void changeGroup(
+            int socket, GroupChange change, InetAddress group, int index, @Nullable InetAddress source)
+            throws IOException;
+
+    /** Returns the index of the interface on which a socket sends multicasts, or 0 for the default. */
+    public abstract int multicastInterface(int socket);
+
+    public abstract void multicastInterface(int socket, int index);
+
+    // Unix domain sockets. The parameter "file" identifies a socket file, whichever path leads to it.
+
+    public abstract int unixSocket();
+
+    public abstract void bindUnix(int socket, String path, String file);
+
+    public abstract void connectUnix(int socket, String file) throws IOException;
+
+    /** Returns the path of a socket or of its peer, which is empty if that socket is unnamed. */
+    public abstract String unixPath(int socket, boolean ofPeer);
+
     // Streams: of connections, of pipes and of bytes that only wake somebody.
 
     /** What can be read, at most so much; nothing at the end, and null if there is nothing yet. */
@@ -79,6 +130,12 @@ public abstract class NetCalls {
 
     /** Returns how many bytes were taken, which may be none. */
     public abstract int write(int descriptor, byte[] data) throws IOException;
+
+    /** Writes and returns the number of bytes written. A blocking descriptor writes all bytes unless it fails or is closed. */
+    public abstract int write(int descriptor, Source data) throws IOException;
+
+    /** Sends one byte of urgent data. Returns false if the socket is non-blocking and its buffer is full. */
+    public abstract boolean writeUrgent(int socket, byte value) throws IOException;
 
     /** How much can be read at once. */
     public abstract int available(int descriptor);
@@ -131,4 +188,7 @@ public abstract class NetCalls {
 
     /** The name of who has an address; the address as text if there is none. */
     public abstract String name(InetAddress address);
+
+    /** Sends echo requests until one is answered or the time is up. */
+    public abstract boolean isReachable(InetAddress address, boolean overLoopback, int millis);
 }

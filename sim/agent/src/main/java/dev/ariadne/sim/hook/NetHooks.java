@@ -1,11 +1,81 @@
 package dev.ariadne.sim.hook;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringTokenizer;
+import org.jspecify.annotations.Nullable;
 
-/** Names of hosts. */
+/** Host names, name servers and reachability. */
 public final class NetHooks {
     private NetHooks() {}
+
+    /** Returns whether a system property of the current machine is "true". */
+    static boolean isOn(String property) {
+        Guest guest = Descriptors.enter();
+        try {
+            return Boolean.parseBoolean(guest.properties().getProperty(property));
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static InetAddress loopbackAddress(Object implementation) {
+        return getLoopbackAddress();
+    }
+
+    public static boolean isReachable(
+            Object implementation, InetAddress address, int millis, @Nullable NetworkInterface over, int ttl) {
+        boolean overLoopback = over != null && InterfaceHooks.isLoopback(over);
+        Guest guest = Descriptors.enter();
+        try {
+            return guest.net().isReachable(address, overLoopback, millis);
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    /** Reads the machine's name servers. The JDK would cache them for the whole JVM. */
+    public static List<String> nameservers(Object configuration) {
+        List<String> servers = resolverSettings("nameserver");
+        for (int i = 0; i < servers.size(); i++) {
+            String server = servers.get(i);
+            boolean isBareIpv6 = server.contains(":") && !server.contains(".") && !server.contains("[");
+            servers.set(i, isBareIpv6 ? "[" + server + "]" : server);
+        }
+        if (servers.isEmpty()) {
+            servers.add("localhost");
+        }
+        return servers;
+    }
+
+    public static List<String> searchlist(Object configuration) {
+        List<String> domains = resolverSettings("search");
+        return domains.isEmpty() ? resolverSettings("domain") : domains;
+    }
+
+    /** Returns the values that follow a keyword in the machine's {@code /etc/resolv.conf}. */
+    private static List<String> resolverSettings(String keyword) {
+        List<String> values = new ArrayList<>();
+        try {
+            for (String line : Files.readAllLines(Path.of("/etc/resolv.conf"), StandardCharsets.ISO_8859_1)) {
+                StringTokenizer words = new StringTokenizer(line.replaceFirst("[#;].*", ""));
+                boolean matches = words.hasMoreTokens() && words.nextToken().equals(keyword);
+                while (matches && words.hasMoreTokens()) {
+                    values.add(words.nextToken());
+                }
+            }
+        } catch (IOException e) {
+            values.clear(); // an unreadable file configures nothing
+        }
+        return values;
+    }
 
     public static InetAddress getLocalHost() {
         Guest guest = Descriptors.enter();

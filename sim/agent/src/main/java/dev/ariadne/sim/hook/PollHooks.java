@@ -126,7 +126,9 @@ public final class PollHooks {
             return (long) MAKE_PIPE.invokeExact(isBlocking);
         }
         try {
-            return guest.net().pipe();
+            long ends = guest.net().pipe();
+            guest.net().configureBlocking((int) ends, isBlocking);
+            return ends;
         } finally {
             guest.inside = false;
         }
@@ -157,10 +159,16 @@ public final class PollHooks {
         }
     }
 
-    /** Nothing to do for simulated descriptors: none of them ever blocks. */
     public static void configureBlocking(FileDescriptor descriptor, boolean isBlocking) throws Throwable {
-        if (Guest.current() == null) {
+        Guest guest = Descriptors.enterOr();
+        if (guest == null) {
             CONFIGURE_BLOCKING.invokeExact(descriptor, isBlocking);
+            return;
+        }
+        try {
+            guest.net().configureBlocking(Descriptors.number(descriptor), isBlocking);
+        } finally {
+            guest.inside = false;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.hook;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.Cleaner;
 import java.lang.reflect.Field;
@@ -9,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
 import java.net.SocketOption;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ public final class SocketHooks {
             Native.of(NET, "poll", int.class, FileDescriptor.class, int.class, long.class);
     private static final MethodHandle POLL_CONNECT =
             Native.of(NET, "pollConnect", boolean.class, FileDescriptor.class, long.class);
+    private static final MethodHandle SEND_URGENT =
+            Native.of(NET, "sendOOB", int.class, FileDescriptor.class, byte.class);
     private static final MethodHandle CHECK_CONNECT =
             Native.of("sun.nio.ch.UnixAsynchronousSocketChannelImpl", "checkConnect", void.class, int.class);
 
@@ -50,13 +54,18 @@ public final class SocketHooks {
     // Making them.
 
     public static boolean isIPv6Available() {
-        return false;
+        return !NetHooks.isOn("java.net.preferIPv4Stack");
+    }
+
+    private static boolean isIpv6(ProtocolFamily family) {
+        return family != StandardProtocolFamily.INET && isIPv6Available();
     }
 
     public static FileDescriptor socket(ProtocolFamily family, boolean isStream) {
+        boolean isIpv6 = isIpv6(family);
         Guest guest = Descriptors.enter();
         try {
-            return Descriptors.of(guest.net().socket(isStream));
+            return Descriptors.of(guest.net().socket(isStream, isIpv6));
         } finally {
             guest.inside = false;
         }
@@ -67,9 +76,10 @@ public final class SocketHooks {
     }
 
     public static FileDescriptor serverSocket(ProtocolFamily family) throws IOException {
+        boolean isIpv6 = isIpv6(family);
         Guest guest = Descriptors.enter();
         try {
-            int socket = guest.net().socket(true);
+            int socket = guest.net().socket(true, isIpv6);
             guest.net().option(socket, StandardSocketOptions.SO_REUSEADDR, true);
             return Descriptors.of(socket);
         } finally {
@@ -177,6 +187,9 @@ public final class SocketHooks {
     }
 
     public static @Nullable Object getSocketOption(FileDescriptor socket, ProtocolFamily family, SocketOption<?> name) {
+        if (name.name().equals("SO_PEERCRED")) {
+            return UnixSocketHooks.peerCredentials(name.type());
+        }
         Guest guest = Descriptors.enter();
         try {
             return guest.net().option(Descriptors.number(socket), name);
@@ -190,6 +203,8 @@ public final class SocketHooks {
         Guest guest = Descriptors.enter();
         try {
             guest.net().option(Descriptors.number(socket), name, value);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         } finally {
             guest.inside = false;
         }
@@ -323,18 +338,30 @@ public final class SocketHooks {
     }
 
     public static int write(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
-        return write(socket, Memory.read(address, length));
+        return write(socket, Memory.range(address, length));
     }
 
     public static long writev(Object dispatcher, FileDescriptor socket, long vector, int count) throws IOException {
-        return write(socket, Memory.gather(vector, count));
+        return write(socket, Memory.source(vector, count));
     }
 
-    private static int write(FileDescriptor socket, byte[] data) throws IOException {
+    public static int sendOOB(FileDescriptor socket, byte value) throws Throwable {
+        Guest guest = Descriptors.enterOr();
+        if (guest == null) {
+            return (int) SEND_URGENT.invokeExact(socket, value);
+        }
+        try {
+            return guest.net().writeUrgent(Descriptors.number(socket), value) ? 1 : NetCalls.UNAVAILABLE;
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    private static int write(FileDescriptor socket, NetCalls.Source data) throws IOException {
         Guest guest = Descriptors.enter();
         try {
             int written = guest.net().write(Descriptors.number(socket), data);
-            return written == 0 && data.length > 0 ? NetCalls.UNAVAILABLE : written;
+            return written == 0 && data.length() > 0 ? NetCalls.UNAVAILABLE : written;
         } finally {
             guest.inside = false;
         }

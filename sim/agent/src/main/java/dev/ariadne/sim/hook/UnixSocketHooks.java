@@ -1,0 +1,166 @@
+package dev.ariadne.sim.hook;
+
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.net.BindException;
+import java.net.SocketException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.UserPrincipal;
+
+/** Unix domain sockets. A socket file is an empty file on the machine's disk, and stays there after the socket is closed. */
+public final class UnixSocketHooks {
+    private static final int PATH_BYTES_MAX = 106;
+    private static final MethodHandle NEW_ADDRESS = addressConstructor();
+
+    private UnixSocketHooks() {}
+
+    private static MethodHandle addressConstructor() {
+        try {
+            return MethodHandles.privateLookupIn(UnixDomainSocketAddress.class, MethodHandles.lookup())
+                    .findConstructor(UnixDomainSocketAddress.class, MethodType.methodType(void.class, Path.class));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create Unix domain addresses on JDK " + Runtime.version(), e);
+        }
+    }
+
+    /** Creates an address on the machine's file system, which the JDK would reject because it is not its own. */
+    public static UnixDomainSocketAddress address(Path path) throws Throwable {
+        if (!path.getFileSystem().equals(FileSystems.getDefault())) {
+            throw new IllegalArgumentException("The path is not on the default file system: " + path);
+        }
+        return (UnixDomainSocketAddress) NEW_ADDRESS.invokeExact(path);
+    }
+
+    public static UnixDomainSocketAddress unnamed(UnixDomainSocketAddress real) {
+        return Guest.isHere() ? UnixDomainSocketAddress.of("") : real;
+    }
+
+    public static UnixDomainSocketAddress generateTempName() {
+        long number;
+        Guest guest = Descriptors.enter();
+        try {
+            number = guest.draw() >>> 33;
+        } finally {
+            guest.inside = false;
+        }
+        return UnixDomainSocketAddress.of(
+                Path.of(System.getProperty("jdk.net.unixdomain.tmpdir", "/tmp"), "socket_" + number));
+    }
+
+    public static FileDescriptor socket() {
+        Guest guest = Descriptors.enter();
+        try {
+            return Descriptors.of(guest.net().unixSocket());
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static void bind(FileDescriptor socket, Path path) throws IOException {
+        if (path.toString().isEmpty()) {
+            throw new BindException("Server socket cannot bind to unnamed address");
+        }
+        checkLength(path);
+        try {
+            Files.createFile(path);
+        } catch (FileSystemException e) {
+            throw socketError(e);
+        }
+        String file = identity(path);
+        Guest guest = Descriptors.enter();
+        try {
+            guest.net().bindUnix(Descriptors.number(socket), path.toString(), file);
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static int connect(FileDescriptor socket, Path path) throws IOException {
+        checkLength(path);
+        String file = identity(path);
+        Guest guest = Descriptors.enter();
+        try {
+            guest.net().connectUnix(Descriptors.number(socket), file);
+            return 1;
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static int accept(FileDescriptor socket, FileDescriptor accepted, String[] peerPath) throws IOException {
+        Guest guest = Descriptors.enter();
+        try {
+            int number = guest.net().accept(Descriptors.number(socket));
+            if (number == NetCalls.UNAVAILABLE) {
+                return number;
+            }
+            Descriptors.set(accepted, number);
+            peerPath[0] = guest.net().unixPath(number, true);
+            return 1;
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static UnixDomainSocketAddress localAddress(FileDescriptor socket) {
+        String path;
+        Guest guest = Descriptors.enter();
+        try {
+            path = guest.net().unixPath(Descriptors.number(socket), false);
+        } finally {
+            guest.inside = false;
+        }
+        return UnixDomainSocketAddress.of(path);
+    }
+
+    /** Returns the value of SO_PEERCRED. The peer is the same process, whose user owns the working directory. */
+    static Object peerCredentials(Class<?> type) {
+        try {
+            PosixFileAttributes directory = Files.readAttributes(Path.of("."), PosixFileAttributes.class);
+            return type.getConstructor(UserPrincipal.class, GroupPrincipal.class)
+                    .newInstance(directory.owner(), directory.group());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create peer credentials on JDK " + Runtime.version(), e);
+        }
+    }
+
+    private static void checkLength(Path path) throws SocketException {
+        if (path.toString().getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX) {
+            throw new SocketException("Unix domain path too long");
+        }
+    }
+
+    private static String identity(Path path) throws IOException {
+        try {
+            Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+            return (key == null ? path.toRealPath() : key).toString();
+        } catch (FileSystemException e) {
+            throw socketError(e);
+        }
+    }
+
+    private static SocketException socketError(FileSystemException error) {
+        if (error instanceof FileAlreadyExistsException) {
+            return new BindException("Address already in use");
+        } else if (error instanceof AccessDeniedException) {
+            return new BindException("Permission denied");
+        }
+        return new SocketException(error.getReason() == null ? "No such file or directory" : error.getReason());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.ariadne.sim.socket;
+
+/**
+ * Detects a loop that polls one descriptor without waiting. Computation takes no simulated time, so such a loop would stop the clock and
+ * never see the event that it polls for. Ordinary programs do not reach the threshold, so their timing is unaffected.
+ */
+final class PollingLoop {
+    private static final int MISSES_BEFORE_FIRST_PAUSE = 1_024;
+    private static final int MISSES_BETWEEN_PAUSES = 32;
+
+    /** After this much time between two polls, the caller evidently lets time pass by itself. */
+    private static final long GAP_NANOS = 50_000;
+
+    /** Longer than the gap, so a loop over many descriptors pauses for only one of them. */
+    private static final long PAUSE_MIN_NANOS = 100_000;
+
+    private static final long PAUSE_MAX_NANOS = 1_000_000;
+
+    private int misses;
+    private long lastPollAt;
+    private long pausedNanos;
+
+    /** Records whether a poll achieved anything. */
+    void polled(boolean isHit) {
+        if (isHit) {
+            misses = 0;
+            pausedNanos = 0;
+        } else {
+            misses++;
+        }
+    }
+
+    /** Returns how long the caller must pause before its next poll, which is usually 0. Pauses grow while the loop continues. */
+    long pauseNanos(long now) {
+        if (now - lastPollAt > GAP_NANOS) {
+            polled(true);
+        }
+        lastPollAt = now;
+        if (misses < (pausedNanos == 0 ? MISSES_BEFORE_FIRST_PAUSE : MISSES_BETWEEN_PAUSES)) {
+            return 0;
+        }
+        long pause = Math.max(PAUSE_MIN_NANOS, Math.min(pausedNanos / 8, PAUSE_MAX_NANOS));
+        pausedNanos += pause;
+        misses = 0;
+        return pause;
+    }
+
+    /** Records the end of a pause, which must not count as a gap. */
+    void resumed(long now) {
+        lastPollAt = now;
+    }
+}
