@@ -1,4 +1,4 @@
-// A service and a test that runs it under faults. The test is red: see NoteServer. Tried with Maven, not run with Gradle.
+// A service and a test that runs it under faults. The test is red: see NoteServer.
 plugins {
     java
 }

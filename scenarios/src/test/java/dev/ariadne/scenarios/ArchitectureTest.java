@@ -38,7 +38,9 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The shape of the house: which module and package may know which, and what simulated code must not touch. */
-@AnalyzeClasses(packages = "dev.ariadne", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "dev.ariadne",
+        importOptions = {DoNotIncludeTests.class, OwnMainClasses.class})
 class ArchitectureTest {
     /** Packages of each module, each of which may use those before it alone. */
     private static final List<List<String>> LINES = List.of(

@@ -53,6 +53,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | mvn package | .ci/archive
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run
+                    CONTRIBUTING.md | .ci/conformance | by hand
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     bugs.md | git apply | ExplainedBugsTest
@@ -76,7 +77,7 @@ class DocumentedBlocksTest {
                     install.md | git clone | .ci/template
                     install.md | <dependency> | MainTest
                     install.md | cp -r | .ci/template
-                    install.md | gradle test | not run
+                    install.md | gradle test | by hand
                     install.md | mvn package | .ci/archive
                     install.md | tar xzf | .ci/archive
                     machines.md | mvn test | .ci/template
