@@ -37,6 +37,9 @@ public final class Batch {
     private final Duration hang;
     private final Listener listener;
 
+    /** The trace of a single run, which is not repeated; null in an ordinary batch. */
+    private @Nullable Trace single;
+
     /** The next seed to be begun, by its place. */
     private final AtomicInteger next = new AtomicInteger();
 
@@ -56,6 +59,11 @@ public final class Batch {
     @FunctionalInterface
     public interface Listener {
         void at(int ended, int failed);
+
+        /** Receives each run that has ended. Returns false if the run was skipped, so that its violation is not a failure. */
+        default boolean ended(Sim run) {
+            return true;
+        }
     }
 
     private Batch(Simulation simulation, long[] seeds, Budget budget, Duration hang, Listener listener) {
@@ -86,6 +94,14 @@ public final class Batch {
         return new Batch(simulation, seeds, budget, hang, listener).run(Math.min(threads, seeds.length));
     }
 
+    /** Runs one seed once with the given trace, and ends the run if it hangs. */
+    public static BatchReport runOnce(
+            Simulation simulation, long seed, Budget budget, Trace trace, Duration hang, Listener listener) {
+        Batch batch = new Batch(simulation, new long[] {seed}, budget, hang, listener);
+        batch.single = trace;
+        return batch.run(1);
+    }
+
     private BatchReport run(int threads) {
         List<Worker> workers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
@@ -103,12 +119,14 @@ public final class Batch {
                 listener.at(ended, failures.size());
             }
         } catch (InterruptedException e) {
+            next.set(seeds.length);
+            workers.forEach(Worker::interrupt);
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         } finally {
             next.set(seeds.length); // whoever still runs begins no other
         }
-        if (ended == seeds.length && !failures.containsKey(0)) {
+        if (single == null && ended == seeds.length && !failures.containsKey(0)) {
             playTwin();
         }
         return report();
@@ -141,7 +159,7 @@ public final class Batch {
         faults.add(Maps.transformValues(sim.nemesis().effects(), Effect::felt));
         Violation violation = sim.violation();
         Throwable where = sim.checks().where();
-        if (violation != null && where != null) {
+        if (listener.ended(sim) && violation != null && where != null) {
             failures.put(
                     result.place(),
                     new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where));
@@ -212,7 +230,7 @@ public final class Batch {
         public void run() {
             for (int place = next.getAndIncrement(); place < seeds.length; place = next.getAndIncrement()) {
                 task = new Task(place, clock.now());
-                Sim sim = Sim.play(simulation, seeds[place], budget, new Trace());
+                Sim sim = Sim.play(simulation, seeds[place], budget, single == null ? new Trace() : single);
                 found = sim.checks().where();
                 task = null;
                 played.add(new Played(place, sim));

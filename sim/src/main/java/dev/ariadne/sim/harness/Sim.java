@@ -11,11 +11,12 @@ import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.ProgramFiles;
+import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Nemesis;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Program;
@@ -67,6 +68,8 @@ public final class Sim {
     private final List<String> notes = new ArrayList<>();
     private final ArrayDeque<Runnable> atEnd = new ArrayDeque<>();
     private final Map<String, Supplier<String>> attachments = new LinkedHashMap<>();
+    private final List<Machine> added = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private @Nullable Machines machines;
     private boolean running;
     private boolean healed;
@@ -176,7 +179,7 @@ public final class Sim {
 
     /** Adds a machine for an unmodified program, with an empty disk. */
     public Machine machine(String name) {
-        return machines().add(name);
+        return machine(name, TestClasses.defaultOrigin());
     }
 
     /**
@@ -185,7 +188,18 @@ public final class Sim {
      * @param programs finds its classes, such as {@link ProgramFiles}; give all runs the same one, since much is kept for it
      */
     public Machine machine(String name, ClassLoader programs) {
-        return machines().add(name, programs);
+        Machine machine = machines().add(name, TestClasses.origin(programs));
+        added.add(machine);
+        return machine;
+    }
+
+    /** Returns whether the run has a machine. */
+    public boolean hasMachines() {
+        return !added.isEmpty();
+    }
+
+    List<Machine> added() {
+        return added;
     }
 
     /**
@@ -304,6 +318,9 @@ public final class Sim {
         checkState(!running, "a run cannot be begun by one of its own events");
         checkArgument(!time.isNegative(), "time cannot run backwards by %s", time);
         long wanted = Math.addExact(world.now(), time.toNanos());
+        if (machines != null) {
+            TestClasses.awaitRealThreads();
+        }
         World.Stop stop;
         running = true;
         try {
@@ -395,7 +412,13 @@ public final class Sim {
 
     /** Returns what the run's machines reported without failing the run, such as an uncaught exception in a server. */
     public List<String> warnings() {
-        return machines == null ? List.of() : machines.warnings();
+        List<String> all = new ArrayList<>(machines == null ? List.of() : machines.warnings());
+        all.addAll(warnings);
+        return Collections.unmodifiableList(all);
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
     }
 
     public Map<String, Supplier<String>> attachments() {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
 /** All seeds of a test as one result. */
 final class BatchEntry {
@@ -25,7 +24,8 @@ final class BatchEntry {
     /** How the name begins of what is only a part of the seeds. */
     private final String part;
 
-    private @Nullable BatchReport report;
+    private SeedPlayer.@Nullable Played played;
+    private boolean isStarted;
 
     /**
      * @param many which seeds, where the test's own are not wanted
@@ -47,24 +47,33 @@ final class BatchEntry {
         part = shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ";
     }
 
-    TestTemplateInvocationContext entry() {
+    SeedResult entry() {
         String name = seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds";
         return new SeedResult(
                 part + (regressions == 0 ? name : name + ", " + regressions + " of them regressions"), this::check);
     }
 
-    /** What became of the batch; plays it if that was not done yet. */
-    synchronized BatchReport report() {
-        if (report == null) {
-            report = player.batch(seeds);
+    /** Returns the seeds that failed; none if the batch was interrupted or rejected. Runs the batch if JUnit did not select its entry. */
+    synchronized List<SeedFailure> failures() {
+        return played == null && (isStarted || seeds.isEmpty()) ? List.of() : played().report().failures();
+    }
+
+    private synchronized SeedPlayer.Played played() {
+        if (played == null) {
+            isStarted = true;
+            played = player.batch(seeds);
         }
-        return report;
+        return played;
     }
 
     private void check() {
         Assumptions.assumeFalse(seeds.isEmpty(), part + "there are more shards than seeds");
-        BatchReport done = report();
-        String summary = summary(done);
+        BatchReport done = played().report();
+        SeedOutcomes outcomes = played().outcomes();
+        if (outcomes.skipped() == seeds.size() && done.failures().isEmpty()) {
+            throw outcomes.firstAssumption();
+        }
+        String summary = summary(done, outcomes);
         System.out.println(player.name() + ": " + summary);
         player.stories().write("report.txt", player.name() + ": " + summary + System.lineSeparator());
         if (!done.failures().isEmpty()) {
@@ -81,13 +90,16 @@ final class BatchEntry {
         }
     }
 
-    private String summary(BatchReport done) {
+    private String summary(BatchReport done, SeedOutcomes outcomes) {
         List<SeedFailure> failures = done.failures();
         List<String> lines = new ArrayList<>();
         lines.add(
                 failures.isEmpty()
-                        ? "nothing found in " + done.seeds() + " seeds"
+                        ? "nothing found in " + (done.seeds() - outcomes.skipped()) + " seeds"
                         : failures.size() + " of " + done.seeds() + " seeds failed: " + named(failures));
+        if (outcomes.skipped() > 0) {
+            lines.add("seeds skipped: " + outcomes.skipped() + " (" + outcomes.firstAssumption().getMessage() + ")");
+        }
         if (done.seeds() < seeds.size()) {
             lines.add("given up, " + (seeds.size() - done.seeds()) + " seeds were not run");
         }
@@ -100,6 +112,7 @@ final class BatchEntry {
         if (!done.never().isEmpty()) {
             lines.add("never reached: " + String.join(", ", done.never()));
         }
+        lines.addAll(outcomes.warnings());
         return String.join(System.lineSeparator(), lines);
     }
 

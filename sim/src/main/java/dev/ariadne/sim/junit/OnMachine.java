@@ -2,26 +2,35 @@ package dev.ariadne.sim.junit;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs a {@code @Test} as it is on a simulated machine: its threads, sockets, files and clocks are those of the simulation, so a busy computer
- * cannot disturb it, and waiting takes no time.
+ * Runs an ordinary JUnit Jupiter test on a simulated machine. Its threads, sockets, files and clocks are simulated, so a busy computer cannot
+ * disturb it, and waiting takes no real time. On a class, the annotation applies to all tests of the class, its subclasses and its
+ * {@code @Nested} classes, except for {@link SimTest}s.
  *
- * <p>The test has a fresh instance of its class there, for which {@code @BeforeEach}, {@code @AfterEach} and {@code @TempDir} fields work; other
- * extensions see the instance that JUnit made, and nothing of the test.
+ * <p>Each run loads the test class anew and executes the whole lifecycle on the machine, from {@code @BeforeAll} to {@code @AfterAll}, including
+ * extensions. {@code @Timeout} measures real time.
  */
 @Documented
-@Target(ElementType.METHOD)
+@Inherited
+@Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnMachineExtension.class)
 public @interface OnMachine {
-    /** The seeds with which it runs, one after the other. */
+    /** The seeds with which the test runs, one after the other. */
     long[] seeds() default {1};
 
-    /** Simulated seconds after which a run is taken for one that never ends. */
+    /** Simulated seconds after which a run fails. */
     long simulatedSecondsMax() default 3_600;
+
+    /**
+     * Seconds of real time after which a run fails as a hang. Time in which other programs had the processors does not count. A longer
+     * {@code @Timeout} raises this limit.
+     */
+    long hangSeconds() default 60;
 }

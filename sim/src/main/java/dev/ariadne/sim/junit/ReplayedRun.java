@@ -14,7 +14,9 @@ record ReplayedRun(Sim sim, Chronicle chronicle) {
     String page(String test) {
         Violation violation = sim.violation();
         String title = (violation == null ? "nothing found" : violation.check()) + ": " + test + ", seed " + sim.seed();
-        return new Page(title, "", chronicle).html();
+        Page page = new Page(title, "", chronicle);
+        page.withWarnings(sim.warnings());
+        return page.html();
     }
 
     /** What led to the violation; {@code whole} is what its plan was cut down from, or the same. */

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.junit;
 
-import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.BatchReport;
@@ -8,11 +7,11 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.ParallelTrials;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Shrinker;
+import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.BufferedReader;
@@ -20,9 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +27,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Plays seeds of one test method. */
 final class SeedPlayer {
@@ -49,8 +48,8 @@ final class SeedPlayer {
     private final Budget budget;
     private final Stories stories;
 
-    /** Whether each run has classes of its own. */
-    private final boolean usesMachines;
+    private final String name;
+    private final SimTestRun run;
 
     /** For how many seconds the plan of a failure is cut down; zero for not at all. */
     private long shrinkSeconds;
@@ -58,26 +57,19 @@ final class SeedPlayer {
     /** Statements of which a failure was cut down, which is enough. */
     private final Set<String> cutDown = new HashSet<>();
 
-    private SeedPlayer(Class<?> testClass, Method method, SimTest settings) {
-        this.testClass = testClass;
-        this.method = method;
-        this.settings = settings;
+    SeedPlayer(ExtensionContext context) {
+        testClass = context.getRequiredTestClass();
+        method = context.getRequiredTestMethod();
+        settings = AnnotationSupport.findAnnotation(method, SimTest.class).orElseThrow();
         budget = new Budget(settings.eventsMax(), settings.simulatedSecondsMax() * 1_000_000_000);
-        stories = new Stories(name());
-        method.setAccessible(true);
-        usesMachines = TestClasses.useMachines(testClass);
+        name = Stories.nameOf(context);
+        stories = new Stories(name);
+        run = new SimTestRun(context, settings.interleaveFields());
     }
 
-    /** @throws BadSettingException if the test cannot be played */
-    static SeedPlayer of(Class<?> testClass, Method method) {
-        if (!List.of(method.getParameterTypes()).equals(List.of(Sim.class))) {
-            throw new BadSettingException(
-                    testClass.getName() + "." + method.getName() + ": a @SimTest takes one Sim and nothing else");
-        }
-        SimTest settings = Objects.requireNonNull(method.getAnnotation(SimTest.class), "no @SimTest");
-        SeedPlayer player = new SeedPlayer(testClass, method, settings);
-        constructor(testClass);
-        return player;
+    /** Publishes what the runs so far have passed to their {@code TestReporter}. */
+    void publishEntries(ExtensionContext context) {
+        run.publishEntries(context);
     }
 
     /** Cuts the plans of failures down from now on, for so many seconds each if it says how many. */
@@ -110,7 +102,7 @@ final class SeedPlayer {
 
     /** As Maven names the test, but with a dot. */
     String name() {
-        return ReplayLine.nameOf(testClass) + "." + method.getName();
+        return name;
     }
 
     SimTest settings() {
@@ -148,16 +140,33 @@ final class SeedPlayer {
         }
     }
 
-    BatchReport batch(List<Long> seeds) {
+    /** A completed batch. */
+    record Played(BatchReport report, SeedOutcomes outcomes) {}
+
+    Played batch(List<Long> seeds) {
         stories.clear();
-        warmUp(seeds);
-        return Batch.run(
-                this::run,
-                seeds.stream().mapToLong(seed -> seed).toArray(),
-                budget,
-                Runtime.getRuntime().availableProcessors(),
-                Duration.ofSeconds(settings.hangSeconds()),
-                new SeedProgress(name(), seeds.size()));
+        return afterWarmUp(seeds, () -> {
+            SeedOutcomes outcomes = new SeedOutcomes(new SeedProgress(name(), seeds.size()));
+            BatchReport report = Batch.run(
+                    run,
+                    seeds.stream().mapToLong(seed -> seed).toArray(),
+                    budget,
+                    Runtime.getRuntime().availableProcessors(),
+                    Duration.ofSeconds(settings.hangSeconds()),
+                    outcomes);
+            return new Played(report, outcomes);
+        });
+    }
+
+    /** Performs runs, and performs them again if they reveal that the test uses machines. */
+    private <T> T afterWarmUp(List<Long> seeds, Supplier<T> runs) {
+        T result;
+        do {
+            warmUp(seeds);
+            result = runs.get();
+        } while (run.isolateIfNeeded());
+        run.throwIfRejected();
+        return result;
     }
 
     /**
@@ -165,9 +174,9 @@ final class SeedPlayer {
      * the first run would differ from all others.
      */
     private void warmUp(List<Long> seeds) {
-        if (usesMachines) {
+        if (run.isIsolated()) {
             Batch.run(
-                    this::run,
+                    run,
                     seeds.stream().limit(1).mapToLong(seed -> seed).toArray(),
                     budget,
                     1,
@@ -177,34 +186,34 @@ final class SeedPlayer {
 
     /** Plays one seed with its story, and fails as it does. */
     void replay(long seed) {
-        warmUp(List.of(seed));
-        end(playTold(seed, null));
+        end(afterWarmUp(List.of(seed), () -> playTold(seed, null)));
     }
 
     /** Plays a plan with its story, and fails as it does. */
     void replay(Plan plan) {
-        warmUp(List.of(plan.seed()));
-        end(playTold(plan.seed(), plan));
+        end(afterWarmUp(List.of(plan.seed()), () -> playTold(plan.seed(), plan)));
     }
 
     /** Plays a seed twice, and fails where the second run is not the first one again. */
     void repeat(long seed) {
-        warmUp(List.of(seed));
+        SeedOutcomes.abortIfSkipped(afterWarmUp(List.of(seed), () -> Sim.play(run, seed, budget, new Trace())));
         new Repetition(
                         name(),
                         (played, trace) -> String.valueOf(
-                                Sim.play(this::run, played, budget, trace).violation()))
+                                Sim.play(run, played, budget, trace).violation()))
                 .check(seed);
     }
 
     private void end(ReplayedRun replay) {
         Sim sim = replay.sim();
+        SeedOutcomes.abortIfSkipped(sim);
         Violation violation = sim.violation();
         if (violation != null) {
             throw new SimFailure(tell(replay, violation), sim.checks().where());
         }
         System.out.println(name() + ", seed " + sim.seed() + ": nothing found, " + drawn(sim.plan()) + ", "
                 + sim.world().steps() + " events" + System.lineSeparator() + story(sim));
+        Warnings.ofRun(sim.warnings()).forEach(System.out::println);
     }
 
     /** Plays a seed that failed in a batch again, with its story, and fails as it did. */
@@ -237,6 +246,7 @@ final class SeedPlayer {
                 story(sim),
                 "page: " + stories.pathOf(sim.seed() + ".html"),
                 "drawn: " + drawn(sim.plan())));
+        lines.addAll(Warnings.ofRun(sim.warnings()));
         sim.notes().forEach(note -> lines.add("note: " + note));
         if (sim.violation() != null) {
             lines.add("");
@@ -264,7 +274,7 @@ final class SeedPlayer {
     }
 
     private boolean fails(Plan plan, Violation violation) {
-        Violation found = Sim.play(this::run, plan, budget, new Trace()).violation();
+        Violation found = Sim.play(run, plan, budget, new Trace()).violation();
         return found != null && found.check().equals(violation.check());
     }
 
@@ -297,8 +307,8 @@ final class SeedPlayer {
                     () -> {
                         Trace trace = new Trace(story::add, chronicle);
                         return plan == null
-                                ? Sim.play(this::run, seed, budget, trace)
-                                : Sim.play(this::run, plan, budget, trace);
+                                ? Sim.play(run, seed, budget, trace)
+                                : Sim.play(run, plan, budget, trace);
                     },
                     () -> again(seed));
         } catch (IOException e) {
@@ -309,64 +319,5 @@ final class SeedPlayer {
         ReplayedRun replay = new ReplayedRun(sim, chronicle);
         stories.write(seed + ".html", replay.page(name()));
         return replay;
-    }
-
-    private void run(Sim sim) throws Exception {
-        if (usesMachines) {
-            if (settings.interleaveFields()) {
-                sim.interleaveFields();
-            }
-            TestClasses classes = TestClasses.of(testClass, settings.interleaveFields());
-            sim.atEnd(classes::close);
-            Class<?> own = classes.find(testClass);
-            Method test = own.getDeclaredMethod(method.getName(), Sim.class);
-            test.setAccessible(true);
-            run(own, test, sim);
-        } else {
-            run(testClass, method, sim);
-        }
-    }
-
-    private static void run(Class<?> testClass, Method method, Sim sim) throws Exception {
-        List<Fixtures> all = new ArrayList<>();
-        Object instance = newInstance(testClass, all);
-        try {
-            for (Fixtures fixtures : all) {
-                sim.atEnd(fixtures::close);
-                fixtures.before();
-            }
-            Fixtures.call(instance, method, sim);
-        } finally {
-            for (Fixtures fixtures : Lists.reverse(all)) {
-                fixtures.after();
-            }
-        }
-    }
-
-    /** An instance, and what belongs to it and those around it, the outermost first. */
-    private static Object newInstance(Class<?> type, List<Fixtures> all) throws ReflectiveOperationException {
-        Constructor<?> constructor = constructor(type);
-        Object instance = isInner(type)
-                ? constructor.newInstance(newInstance(type.getEnclosingClass(), all))
-                : constructor.newInstance();
-        all.add(new Fixtures(instance));
-        return instance;
-    }
-
-    private static Constructor<?> constructor(Class<?> type) {
-        try {
-            Constructor<?> constructor = isInner(type)
-                    ? type.getDeclaredConstructor(type.getEnclosingClass())
-                    : type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return constructor;
-        } catch (NoSuchMethodException e) {
-            throw new BadSettingException(
-                    type.getName() + ": a class with a @SimTest needs a constructor without parameters");
-        }
-    }
-
-    private static boolean isInner(Class<?> type) {
-        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
     }
 }

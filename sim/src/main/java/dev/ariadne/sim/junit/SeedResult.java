@@ -3,12 +3,9 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.Sim;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.function.Executable;
@@ -18,7 +15,7 @@ import org.junit.jupiter.api.function.Executable;
  * with a {@link Sim} and an instance of its own.
  */
 record SeedResult(String name, Executable play)
-        implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor {
+        implements TestTemplateInvocationContext, InvocationInterceptor {
     @Override
     public String getDisplayName(int invocationIndex) {
         return name;
@@ -27,16 +24,6 @@ record SeedResult(String name, Executable play)
     @Override
     public List<Extension> getAdditionalExtensions() {
         return List.of(this);
-    }
-
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Sim.class;
-    }
-
-    @Override
-    public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return null; // for the call that is skipped
     }
 
     @Override

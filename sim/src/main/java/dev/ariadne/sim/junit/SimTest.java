@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that plays many seeds. Its method takes one {@link dev.ariadne.sim.harness.Sim}, builds a system in it, lets it run and says
+ * A test that plays many seeds. Its method takes a {@link dev.ariadne.sim.harness.Sim}, builds a system in it, lets it run and says
  * what must hold.
  *
  * <pre>{@code
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>The seeds run on all cores, each on an instance of its own of the test class, made by its constructor without parameters, with
- * {@code @BeforeEach}, {@code @AfterEach} and {@code @TempDir} of its own. They give one result together, and each seed that fails one more, up
+ * <p>The seeds run on all cores, each with its own instance of the test class, {@code @BeforeEach} and {@code @AfterEach} calls, extensions and
+ * parameters. A failed assumption skips its seed. The seeds give one result together, and each seed that fails one more, up
  * to ten, after it was played again with its story written to {@code target/sim/CLASS.METHOD/SEED.trace} and drawn in {@code SEED.html}. The
  * message says what led to the failure, and how to see it again:
  *
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Where such options do not reach the JVM of the tests, as with Gradle, {@code SIM_SEED=17} in the environment does the same.
  */
 @Documented
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith(SimTestExtension.class)

@@ -4,14 +4,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The folder of a test under {@code target/sim}: what its last batch found, and what was replayed since. */
 final class Stories {
+    private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
+
     private final Path folder;
 
     Stories(String test) {
         folder = ReplayLine.module().resolve("target").resolve("sim").resolve(test);
+    }
+
+    /** Returns {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized. */
+    static String nameOf(ExtensionContext context) {
+        String invocations = INVOCATION.matcher(context.getUniqueId()).results()
+                .map(number -> "-" + number.group(1))
+                .collect(Collectors.joining());
+        return ReplayLine.nameOf(context.getRequiredTestClass()) + "." + context.getRequiredTestMethod().getName() + invocations;
     }
 
     /** Deletes what an earlier batch left. */

@@ -1,10 +1,12 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.References;
+import dev.ariadne.sim.hook.TestThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,10 @@ public final class TestClasses implements AutoCloseable {
         this.space = space;
     }
 
-    /** Whether a test, or one of the classes built with it that it uses, has to do with machines. */
+    /**
+     * Returns whether a test refers to machines, directly or through other classes in directories. The result can be a false negative, for
+     * example with a helper in a jar, so callers must also watch whether a run adds a machine.
+     */
     public static boolean useMachines(Class<?> test) {
         ClassLoader loader = test.getClassLoader();
         return References.lead(test.getName().replace('.', '/'), MACHINE, type -> file(loader, type));
@@ -55,6 +60,33 @@ public final class TestClasses implements AutoCloseable {
                 Machines.source(test.getClassLoader(), interleavesFields).take());
     }
 
+    /** Returns the loader of these classes. */
+    public ClassLoader loader() {
+        return space;
+    }
+
+    /** Returns the loader from which the given loader of a run's classes reads them, or else the given loader itself. */
+    public static ClassLoader origin(ClassLoader loader) {
+        return loader instanceof ProgramSpace space ? space.program().parent() : loader;
+    }
+
+    /** Returns the loader in which a machine finds its programs by default. */
+    public static ClassLoader defaultOrigin() {
+        return origin(Thread.currentThread().getContextClassLoader());
+    }
+
+    /** Waits until the real threads that the current thread's test has started are idle, so that machines can adopt them. */
+    public static void awaitRealThreads() {
+        TestThreads.awaitIdle(Thread.currentThread().getContextClassLoader());
+    }
+
+    /** Returns the names of the threads that the current thread's test has started and that machines cannot adopt. */
+    public static List<String> activeRealThreads() {
+        return TestThreads.active(Thread.currentThread().getContextClassLoader()).stream()
+                .map(Thread::getName)
+                .toList();
+    }
+
     /** The class of this run that has the same code. */
     public Class<?> find(Class<?> type) throws ClassNotFoundException {
         return space.loadClass(type.getName());
@@ -68,6 +100,7 @@ public final class TestClasses implements AutoCloseable {
     /** Ends their use, when all machines have ended. */
     @Override
     public void close() {
+        TestThreads.forget(space);
         space.program().giveBack(space);
     }
 }

@@ -23,6 +23,7 @@ public final class Page {
     private final List<Chronicle> runs = new ArrayList<>();
     private final List<String> titles = new ArrayList<>();
     private String history = "";
+    private List<String> warnings = List.of();
 
     /**
      * A page of one run.
@@ -49,6 +50,11 @@ public final class Page {
         history = html;
     }
 
+    /** Shows the run's warnings below the title. */
+    public void withWarnings(List<String> all) {
+        warnings = Warnings.ofRun(all);
+    }
+
     /** The whole file. */
     public String html() {
         Optional<Event> violation = runs.get(0).violation();
@@ -62,6 +68,8 @@ public final class Page {
         violation.ifPresent(end -> out.append("<p class=\"broken\">")
                 .append(escape(Sentences.time(end.time()) + " ms  " + end.text()))
                 .append("</p>\n"));
+        warnings.forEach(warning ->
+                out.append("<p class=\"warning\">").append(escape(warning)).append("</p>\n"));
         out.append("</header>\n").append(body());
         out.append("<script type=\"application/json\" id=\"data\">").append(PageJson.of(data()));
         out.append("</script>\n");

@@ -144,11 +144,13 @@ class SimTestTest {
                 .containsExactly("failed passes(Sim): -Dsim.seeds: 'x' is no number of seeds; write 5000,"
                         + " or a range such as 501..1000");
         assertThat(run(Samples.class, "takes_no_sim").get(0))
-                .endsWith("SimTestTest$Samples.takes_no_sim: a @SimTest takes one Sim and nothing else");
+                .endsWith("SimTestTest$Samples.takes_no_sim: a @SimTest must have a parameter of type Sim");
         assertThat(run(Samples.class, "names_a_file_that_is_not_there").get(0))
                 .contains("there is no resource nowhere.seeds beside " + Samples.class.getName());
-        assertThat(run(NeedsSomething.class, "passes").get(0))
-                .endsWith("NeedsSomething: a class with a @SimTest needs a constructor without parameters");
+        assertThat(run(NeedsSomething.class, "passes"))
+                .singleElement()
+                .asString()
+                .contains("No ParameterResolver registered", "NeedsSomething(int)");
     }
 
     @Test
@@ -257,8 +259,7 @@ class SimTestTest {
     @Test
     void each_seed_has_what_comes_before_and_after_it() {
         assertThat(run(WithFixtures.class, "has_them")).containsExactly("passed 5 seeds: ");
-        assertThat(run(WithParameters.class, "passes").get(0))
-                .contains("WithParameters.begin: @BeforeEach takes no parameters");
+        assertThat(run(WithParameters.class, "passes")).containsExactly("passed 1 seed: ");
     }
 
     private static Path folder(String name) {

@@ -1,0 +1,67 @@
+package dev.ariadne.sim.harness;
+
+import dev.ariadne.sim.machine.CodeProgress;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.TestClasses;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Reports work that a test method leaves behind, so that assertions which never ran do not count as passed. */
+public final class UnfinishedWork {
+    /** Enough for code that never waits. */
+    private static final Duration GRACE = Duration.ofMillis(1);
+
+    private static final String REMEDY =
+            "Machines run only while the test calls sim.runFor or sim.runUntil; waiting in real time does not advance them.";
+
+    private UnfinishedWork() {}
+
+    /** A test method. */
+    @FunctionalInterface
+    public interface TestMethod<E extends Throwable> {
+        void call() throws E;
+    }
+
+    /**
+     * Calls a test method, and then checks the code that it gave to machines. Code that has not started runs now, and fails the run unless it
+     * returns at once. Code that has not finished causes a warning.
+     */
+    public static <E extends Throwable> void checkAfter(Sim sim, TestMethod<E> test) throws E {
+        List<Machine> pending;
+        try {
+            test.call();
+        } finally {
+            pending = sim.added().stream().filter(CodeProgress::isPending).toList();
+            if (!pending.isEmpty()) {
+                sim.warn(neverStarted(pending));
+            }
+            if (sim.hasMachines()) {
+                TestClasses.activeRealThreads()
+                        .forEach(name -> sim.warn("The thread " + name + " runs in real time, because the test started"
+                                + " it outside a machine. Start it inside Machine.run to simulate it."));
+            }
+        }
+        if (!pending.isEmpty() && sim.violation() == null) {
+            if (!sim.runUntil(() -> pending.stream().noneMatch(CodeProgress::isUnfinished), GRACE)) {
+                String detail = neverStarted(pending);
+                sim.checks().violated("NeverStarted", detail, new AssertionError(detail));
+                return;
+            }
+            sim.runFor(GRACE); // delivers an exception that the code has thrown
+        }
+        for (Machine machine : sim.added()) {
+            String place = CodeProgress.interruptedAt(machine);
+            if (place != null) {
+                sim.warn("The code on " + machine.name() + " was still running when the test ended, so its remaining"
+                        + " assertions were not checked. Wait for it with sim.runUntil, or call kill() on the machine if"
+                        + " it is meant to run forever.\nat " + place);
+            }
+        }
+    }
+
+    private static String neverStarted(List<Machine> machines) {
+        return "The code on " + machines.stream().map(Machine::name).collect(Collectors.joining(", "))
+                + " had not started when the test method ended. " + REMEDY;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.ariadne.sim.junit;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+
+/**
+ * Skips static {@code @BeforeAll} and {@code @AfterAll} methods in runs that share their classes with JUnit, which calls those methods once.
+ * This class is not for users. It is public only because JUnit loads it as a service.
+ */
+public final class SharedClassLifecycle implements InvocationInterceptor {
+    /** Creates the extension. */
+    public SharedClassLifecycle() {}
+
+    /** Returns the configuration parameters with which a nested engine loads this extension. */
+    static Map<String, String> settings(ExtensionContext outer) {
+        String include = "junit.jupiter.extensions.autodetection.include";
+        String included = outer.getConfigurationParameter(include).orElse("*");
+        return Map.of(NestedJupiter.AUTODETECTION, "true", include, included + "," + SharedClassLifecycle.class.getName());
+    }
+
+    /**
+     * Returns a context class loader that lists this extension as a service.
+     *
+     * @param listsOthers whether the user has turned on the detection of extensions
+     */
+    static ClassLoader loader(ClassLoader parent, boolean listsOthers) {
+        return new ClassLoader(parent) {
+            @Override
+            public Enumeration<URL> getResources(String name) throws IOException {
+                if (!name.equals("META-INF/services/" + Extension.class.getName())) {
+                    return super.getResources(name);
+                }
+                List<URL> lists = listsOthers ? Collections.list(super.getResources(name)) : new ArrayList<>();
+                lists.add(SharedClassLifecycle.class.getResource("SharedClassLifecycle.services"));
+                return Collections.enumeration(lists);
+            }
+        };
+    }
+
+    @Override
+    public void interceptBeforeAllMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
+        Placeholder.skipIf(Modifier.isStatic(call.getExecutable().getModifiers()), invocation);
+    }
+
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
+        interceptBeforeAllMethod(invocation, call, context);
+    }
+}

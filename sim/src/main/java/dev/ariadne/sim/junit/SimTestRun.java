@@ -1,0 +1,152 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.machine.TestClasses;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+
+/** Performs one run of a {@link SimTest}: it chooses the classes, and executes the test with its lifecycle on the current thread. */
+final class SimTestRun implements Simulation {
+    private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
+
+    private final ExtensionContext context;
+    private final Class<?> type;
+    private final String method;
+    private final boolean interleavesFields;
+    private final boolean detectsExtensions;
+    private final boolean hasClassLifecycle;
+    private final boolean hasManagedStatics;
+    private final Set<Map<String, String>> entries = Collections.synchronizedSet(new LinkedHashSet<>());
+
+    /** Runs the test on JUnit's own classes; null if the test needs a nested engine. */
+    private final @Nullable DirectCall direct;
+
+    /** Whether each run has its own classes. */
+    private volatile boolean isIsolated;
+
+    private volatile boolean hasAddedMachine;
+
+    /** An error in the test's declaration, which no seed can avoid. */
+    private volatile @Nullable RuntimeException rejection;
+
+    SimTestRun(ExtensionContext context, boolean interleavesFields) {
+        this.context = context;
+        this.interleavesFields = interleavesFields;
+        type = context.getRequiredTestClass();
+        method = context.getRequiredTestMethod().getName();
+        detectsExtensions = context.getConfigurationParameter(NestedJupiter.AUTODETECTION, Boolean::valueOf)
+                .orElse(false);
+        hasClassLifecycle = TestShape.hasClassLifecycle(type);
+        hasManagedStatics = TestShape.hasManagedStatics(type);
+        boolean isPlain = !detectsExtensions
+                && context.getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
+                && TestShape.isPlain(type, context.getRequiredTestMethod());
+        direct = isPlain ? new DirectCall(type, method) : null;
+        isIsolated = TestClasses.useMachines(type) || (!isPlain && hasManagedStatics);
+    }
+
+    /** Returns the run whose test the current thread executes. */
+    static Sim current() {
+        return Objects.requireNonNull(CURRENT.get(), "an extension has moved the @SimTest to another thread");
+    }
+
+    boolean isIsolated() {
+        return isIsolated;
+    }
+
+    /**
+     * Isolates all later runs if a run has added a machine although the test's class files did not show that, for example through a helper in
+     * a jar. Returns whether the runs so far must be discarded for this reason.
+     */
+    boolean isolateIfNeeded() {
+        boolean isNeeded = hasAddedMachine && !isIsolated;
+        isIsolated |= isNeeded;
+        return isNeeded;
+    }
+
+    /** Throws the error in the test's declaration, if a run has found one. */
+    void throwIfRejected() {
+        RuntimeException error = rejection;
+        if (error != null) {
+            throw error;
+        }
+    }
+
+    /** Publishes each distinct report entry of the runs so far. */
+    void publishEntries(ExtensionContext outer) {
+        List<Map<String, String>> all = new ArrayList<>(entries);
+        entries.clear();
+        all.forEach(outer::publishReportEntry);
+    }
+
+    @Override
+    public void run(Sim sim) throws Exception {
+        throwIfRejected();
+        if (hasAddedMachine && !isIsolated) {
+            return; // the caller discards this run
+        }
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        sim.atEnd(() -> thread.setContextClassLoader(before));
+        try {
+            run(sim, isIsolated ? isolate(sim) : type);
+        } finally {
+            if (sim.hasMachines()) {
+                hasAddedMachine = true;
+            }
+        }
+    }
+
+    private Class<?> isolate(Sim sim) throws ClassNotFoundException {
+        TestClasses classes = TestClasses.of(type, interleavesFields);
+        sim.atEnd(classes::close);
+        if (interleavesFields) {
+            sim.interleaveFields();
+        }
+        Thread.currentThread().setContextClassLoader(classes.loader());
+        return classes.find(type);
+    }
+
+    private void run(Sim sim, Class<?> own) throws Exception {
+        if (direct != null && own == type) {
+            direct.run(sim);
+        } else if (direct != null && !hasClassLifecycle && !hasManagedStatics) {
+            new DirectCall(own, method).run(sim);
+        } else {
+            runNested(sim, own == type && hasClassLifecycle);
+        }
+    }
+
+    private void runNested(Sim sim, boolean skipsClassLifecycle) throws Exception {
+        Thread thread = Thread.currentThread();
+        ClassLoader loader = thread.getContextClassLoader();
+        NestedJupiter jupiter =
+                new NestedJupiter(context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of());
+        if (skipsClassLifecycle) {
+            thread.setContextClassLoader(SharedClassLifecycle.loader(loader, detectsExtensions));
+        }
+        NestedResults results = new NestedResults(() -> thread.setContextClassLoader(loader));
+        CURRENT.set(sim);
+        try {
+            jupiter.execute(results);
+            entries.addAll(results.entries());
+            results.rethrow();
+        } catch (ParameterResolutionException | ExtensionConfigurationException | BadSettingException e) {
+            rejection = e;
+            throw e;
+        } finally {
+            CURRENT.remove();
+        }
+    }
+}

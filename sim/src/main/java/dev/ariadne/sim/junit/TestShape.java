@@ -1,0 +1,151 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.Sim;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Determines which JUnit features a test uses. Annotations are matched by name, because some are missing from older JUnit versions. */
+final class TestShape {
+    private static final String[] MANAGED_FIELDS = {"RegisterExtension", "TempDir", "AutoClose"};
+
+    private TestShape() {}
+
+    /** Returns whether {@link DirectCall} covers everything that happens for each run of a test. */
+    static boolean isPlain(Class<?> type, Method test) {
+        return List.of(test.getParameterTypes()).equals(List.of(Sim.class))
+                && !hasExtension(test)
+                && !hasExtension(test.getParameters()[0])
+                && !has(test, "RepeatedTest")
+                && instanceTypes(type).stream()
+                        .flatMap(owner -> Stream.of(owner.getDeclaredConstructors()))
+                        .allMatch(made -> made.getParameterCount() == (isInner(made.getDeclaringClass()) ? 1 : 0))
+                && types(type).noneMatch(owner -> hasExtension(owner) || isPerClass(owner))
+                && fields(type)
+                        .noneMatch(field -> hasExtension(field)
+                                || has(field, "RegisterExtension")
+                                || (!isStatic(field) && has(field, MANAGED_FIELDS)))
+                && methods(type)
+                        .noneMatch(method -> method.getParameterCount() > 0 && has(method, "BeforeEach", "AfterEach"));
+    }
+
+    /** Returns whether a test has {@code @BeforeAll} or {@code @AfterAll} methods. */
+    static boolean hasClassLifecycle(Class<?> type) {
+        return methods(type).anyMatch(method -> has(method, "BeforeAll", "AfterAll"));
+    }
+
+    /** Returns whether JUnit starts, sets or closes static fields of a test. Concurrent executions cannot share such fields. */
+    static boolean hasManagedStatics(Class<?> type) {
+        return fields(type).anyMatch(field -> isStatic(field) && has(field, MANAGED_FIELDS));
+    }
+
+    /** Returns whether a condition of a test may read the outer instance. */
+    static boolean hasConditionOnInstance(Class<?> type, Method test) {
+        return has(test, "EnabledIf", "DisabledIf") || fields(type).anyMatch(TestShape::isConditionOfInstance);
+    }
+
+    /** Returns whether the outer execution of a class may depend on the class's set-up, for example to list arguments. */
+    static boolean needsOuterSetUp(Class<?> type) {
+        return types(type).anyMatch(owner -> has(owner, "ClassTemplate", "EnabledIf", "DisabledIf"))
+                || fields(type).anyMatch(TestShape::isConditionOfInstance)
+                || methods(type)
+                        .anyMatch(method -> has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
+                                || AnnotationSupport.isAnnotated(method, SimTest.class))
+                || hierarchy(type).stream()
+                        .flatMap(owner -> Stream.of(owner.getDeclaredClasses()))
+                        .anyMatch(nested -> isInner(nested) && has(nested, "Nested") && declaresOuterUse(nested));
+    }
+
+    private static boolean declaresOuterUse(Class<?> nested) {
+        return has(nested, "ClassTemplate", "EnabledIf", "DisabledIf")
+                || Stream.of(nested.getDeclaredMethods())
+                        .anyMatch(method -> has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
+                                || AnnotationSupport.isAnnotated(method, SimTest.class))
+                || Stream.of(nested.getDeclaredClasses()).anyMatch(TestShape::declaresOuterUse);
+    }
+
+    private static boolean isConditionOfInstance(Field field) {
+        return !isStatic(field) && ExecutionCondition.class.isAssignableFrom(field.getType());
+    }
+
+    /** Returns the classes of a test's instances, outermost first. */
+    static List<Class<?>> instanceTypes(Class<?> type) {
+        List<Class<?>> types = isInner(type) ? instanceTypes(type.getEnclosingClass()) : new ArrayList<>();
+        types.add(type);
+        return types;
+    }
+
+    /** Returns a class with all its superclasses and interfaces. */
+    static Set<Class<?>> hierarchy(Class<?> type) {
+        Set<Class<?>> all = new LinkedHashSet<>(List.of(type));
+        if (type.getSuperclass() != null) {
+            all.addAll(hierarchy(type.getSuperclass()));
+        }
+        for (Class<?> implemented : type.getInterfaces()) {
+            all.addAll(hierarchy(implemented));
+        }
+        return all;
+    }
+
+    /** Returns whether an element has a JUnit annotation with one of the given names, directly or through a composed annotation. */
+    static boolean has(AnnotatedElement element, String... names) {
+        return has(element, List.of(names), new LinkedHashSet<>());
+    }
+
+    private static boolean has(AnnotatedElement element, List<String> names, Set<Class<?>> seen) {
+        for (Annotation annotation : element.getAnnotations()) {
+            Class<?> kind = annotation.annotationType();
+            boolean matches = kind.getName().startsWith("org.junit.") && names.contains(kind.getSimpleName());
+            if (matches || (seen.add(kind) && has(kind, names, seen))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasExtension(AnnotatedElement element) {
+        return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
+                .flatMap(annotation -> Arrays.stream(annotation.value()))
+                .anyMatch(extension -> !Placeholder.class.isAssignableFrom(extension)
+                        && !extension.getName().startsWith("org.junit.jupiter.api.condition."));
+    }
+
+    private static boolean isPerClass(Class<?> type) {
+        return AnnotationSupport.findAnnotation(type, TestInstance.class)
+                .filter(instance -> instance.value() == TestInstance.Lifecycle.PER_CLASS)
+                .isPresent();
+    }
+
+    private static Stream<Class<?>> types(Class<?> type) {
+        return instanceTypes(type).stream().flatMap(owner -> hierarchy(owner).stream());
+    }
+
+    private static Stream<Field> fields(Class<?> type) {
+        return types(type).flatMap(owner -> Stream.of(owner.getDeclaredFields()));
+    }
+
+    private static Stream<Method> methods(Class<?> type) {
+        return types(type).flatMap(owner -> Stream.of(owner.getDeclaredMethods()));
+    }
+
+    private static boolean isStatic(Member member) {
+        return Modifier.isStatic(member.getModifiers());
+    }
+
+    private static boolean isInner(Class<?> type) {
+        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    }
+}
