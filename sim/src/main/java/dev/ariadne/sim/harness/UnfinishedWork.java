@@ -28,20 +28,35 @@ public final class UnfinishedWork {
      * returns at once. Code that has not finished causes a warning.
      */
     public static <E extends Throwable> void checkAfter(Sim sim, TestMethod<E> test) throws E {
-        List<Machine> pending;
         try {
             test.call();
         } finally {
-            pending = sim.added().stream().filter(CodeProgress::isPending).toList();
-            if (!pending.isEmpty()) {
-                sim.warn(neverStarted(pending));
-            }
             if (sim.hasMachines()) {
-                TestClasses.activeRealThreads()
-                        .forEach(name -> sim.warn("The thread " + name + " runs in real time, because the test started"
-                                + " it outside a machine. Start it inside Machine.run to simulate it."));
+                warnAboutRealTime(sim);
             }
         }
+        if (sim.hasMachines()) {
+            check(sim);
+        }
+    }
+
+    private static List<Machine> pending(Sim sim) {
+        return sim.added().stream().filter(CodeProgress::isPending).toList();
+    }
+
+    private static void warnAboutRealTime(Sim sim) {
+        List<Machine> pending = pending(sim);
+        if (!pending.isEmpty()) {
+            sim.warn(neverStarted(pending));
+        }
+        for (String name : TestClasses.activeRealThreads()) {
+            sim.warn("The thread " + name + " runs in real time, because the test started it outside a machine."
+                    + " Start it inside Machine.run to simulate it.");
+        }
+    }
+
+    private static void check(Sim sim) {
+        List<Machine> pending = pending(sim);
         if (!pending.isEmpty() && sim.violation() == null) {
             if (!sim.runUntil(() -> pending.stream().noneMatch(CodeProgress::isUnfinished), GRACE)) {
                 String detail = neverStarted(pending);

@@ -54,8 +54,9 @@ final class NestedJupiter {
      *
      * @param outer the outer execution's context of the test
      * @param settings configuration parameters that replace those of the outer execution
+     * @param isOnMachine whether a machine executes the test
      */
-    NestedJupiter(ExtensionContext outer, Map<String, String> settings) {
+    NestedJupiter(ExtensionContext outer, Map<String, String> settings, boolean isOnMachine) {
         String id = outer.getUniqueId(); // a suite adds segments before the engine
         Map<String, String> all = new HashMap<>(OVERRIDES);
         all.putAll(settings);
@@ -63,7 +64,7 @@ final class NestedJupiter {
                 .selectors(DiscoverySelectors.selectUniqueId(id.substring(id.lastIndexOf(ENGINE_SEGMENT))))
                 .enableImplicitConfigurationParameters(false)
                 .configurationParameters(all)
-                .parentConfigurationParameters(new OuterParameters(outer))
+                .parentConfigurationParameters(new OuterParameters(outer, isOnMachine))
                 .build());
     }
 
@@ -89,10 +90,10 @@ final class NestedJupiter {
     }
 
     /** Reads the outer configuration, including the real system properties, on any thread. */
-    private record OuterParameters(ExtensionContext outer) implements ConfigurationParameters {
+    private record OuterParameters(ExtensionContext outer, boolean isOnMachine) implements ConfigurationParameters {
         @Override
         public Optional<String> get(String key) {
-            return SimThread.simulate(() -> outer.getConfigurationParameter(key));
+            return isOnMachine ? SimThread.simulate(() -> outer.getConfigurationParameter(key)) : outer.getConfigurationParameter(key);
         }
 
         @Override

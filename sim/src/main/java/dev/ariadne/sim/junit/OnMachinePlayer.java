@@ -131,7 +131,7 @@ final class OnMachinePlayer {
             TestClasses classes = TestClasses.of(context.getRequiredTestClass());
             run.atEnd(classes::close);
             Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread
-            NestedJupiter jupiter = new NestedJupiter(context, Map.of());
+            NestedJupiter jupiter = new NestedJupiter(context, Map.of(), true);
             AtomicBoolean isOver = new AtomicBoolean();
             classes.run(run.machine("localhost"), () -> {
                 jupiter.execute(results);

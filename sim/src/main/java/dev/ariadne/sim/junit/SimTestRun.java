@@ -132,7 +132,7 @@ final class SimTestRun implements Simulation {
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
         NestedJupiter jupiter =
-                new NestedJupiter(context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of());
+                new NestedJupiter(context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of(), false);
         if (skipsClassLifecycle) {
             thread.setContextClassLoader(SharedClassLifecycle.loader(loader, detectsExtensions));
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.hook.TestThreads;
 import java.io.IOException;
@@ -62,11 +63,13 @@ public final class TestClasses implements AutoCloseable {
 
     /** Returns the loader of these classes. */
     public ClassLoader loader() {
-        return space;
+        // An implicit conversion would make the verifier load the hooks before the agent has put them on the boot class path.
+        return ClassLoader.class.cast(space);
     }
 
     /** Returns the loader from which the given loader of a run's classes reads them, or else the given loader itself. */
     public static ClassLoader origin(ClassLoader loader) {
+        Agent.install(); // before ProgramSpace is loaded
         return loader instanceof ProgramSpace space ? space.program().parent() : loader;
     }
 
@@ -100,7 +103,7 @@ public final class TestClasses implements AutoCloseable {
     /** Ends their use, when all machines have ended. */
     @Override
     public void close() {
-        TestThreads.forget(space);
+        TestThreads.forget(loader());
         space.program().giveBack(space);
     }
 }

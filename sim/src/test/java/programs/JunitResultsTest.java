@@ -1,0 +1,229 @@
+package programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.junit.SimTest;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Checks the results that JUnit shows for simulated tests that fail, are skipped or are rejected. */
+class JunitResultsTest {
+    @Test
+    void failed_assumption_skips_the_test() {
+        assertThat(run("assumes_on_a_machine")).singleElement().asString().startsWith("ABORTED");
+        assertThat(run("assumes_in_every_seed")).singleElement().asString().startsWith("ABORTED 2 seeds");
+    }
+
+    @Test
+    void failed_assumption_skips_only_its_seed() throws IOException {
+        assertThat(run("assumes_an_even_seed")).containsExactly("SUCCESSFUL 4 seeds: ");
+        assertThat(read("assumes_an_even_seed/report.txt")).contains("nothing found in 2 seeds", "seeds skipped: 2");
+    }
+
+    @Test
+    void dynamic_tests_run_on_the_machine_and_have_their_own_results() {
+        assertThat(run("factory"))
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("SUCCESSFUL simulated: "),
+                        second -> assertThat(second).startsWith("FAILED broken: with seed 1: ").contains("planted", "story: "),
+                        third -> assertThat(third).startsWith("ABORTED skipped"));
+    }
+
+    @Test
+    void impossible_combinations_are_rejected() {
+        assertThat(run("both_annotations")).singleElement().asString().contains("remove @OnMachine or @SimTest");
+        assertThat(run("no_seeds")).singleElement().asString().contains("at least one seed");
+    }
+
+    @Test
+    void watchdog_ends_a_test_that_never_waits() {
+        assertThat(run("spins")).singleElement().asString().contains("FAILED", "Hang", "hangSeconds");
+    }
+
+    @Test
+    void timeout_ends_a_batch_without_starting_it_again() {
+        assertThat(run("times_out")).singleElement().asString().contains("FAILED", "timed out");
+    }
+
+    @Test
+    void code_that_never_started_fails_the_test() {
+        assertThat(run("never_starts").get(0)).contains("FAILED", "NeverStarted", "sim.runFor");
+        assertThat(run("would_throw").get(0)).contains("FAILED", "planted", "had not started");
+    }
+
+    @Test
+    void unfinished_client_causes_a_warning_but_a_server_does_not() throws IOException {
+        assertThat(run("ends_early")).containsExactly("SUCCESSFUL 2 seeds: ");
+        assertThat(read("ends_early/report.txt"))
+                .containsOnlyOnce("warning (seed 1 and 1 more): The code on client was still running")
+                .doesNotContain("on server");
+    }
+
+    @Test
+    void failure_report_and_page_show_warnings() throws IOException {
+        assertThat(run("would_throw").get(1)).contains("warning: The code on app had not started");
+        assertThat(read("would_throw/1.html")).contains("<p class=\"warning\">warning: The code on app");
+    }
+
+    @Test
+    void machines_that_the_class_files_do_not_show_are_detected() {
+        assertThat(run(HiddenUse.class, "calls_a_helper_by_reflection")).containsExactly("SUCCESSFUL 2 seeds: ");
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(Path.of("target/sim/JunitResultsTest$Samples." + file));
+    }
+
+    private static List<String> run(String name) {
+        return run(Samples.class, name);
+    }
+
+    private static List<String> run(Class<?> type, String name) {
+        var method = Stream.of(type.getDeclaredMethods())
+                .filter(candidate -> candidate.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectMethod(type, method))
+                .filters(EngineFilter.includeEngines("junit-jupiter"))
+                .configurationParameter("samples", "true")
+                .build();
+        List<String> results = new ArrayList<>();
+        LauncherFactory.create().execute(request, new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getThrowable().isPresent()) {
+                    results.add(result.getStatus() + " " + test.getDisplayName() + ": "
+                            + result.getThrowable().map(Throwable::getMessage).orElse(""));
+                }
+            }
+        });
+        return results;
+    }
+
+    static boolean runsSamples(ExtensionContext context) {
+        return context.getConfigurationParameter("samples").isPresent();
+    }
+
+    @EnabledIf("programs.JunitResultsTest#runsSamples")
+    static class Samples {
+        private volatile boolean isDone;
+
+        @Test
+        @OnMachine
+        void assumes_on_a_machine() {
+            assumeTrue(false);
+        }
+
+        @SimTest(seeds = 2)
+        void assumes_in_every_seed(Sim sim) {
+            assumeTrue(false);
+        }
+
+        @SimTest(seeds = 4)
+        void assumes_an_even_seed(Sim sim) {
+            boolean isEven = sim.seed() % 2 == 0;
+            sim.machine("app").run(() -> assumeTrue(isEven));
+            sim.runFor(Duration.ofSeconds(1));
+        }
+
+        @TestFactory
+        @OnMachine
+        List<DynamicNode> factory() {
+            return List.of(
+                    dynamicTest("simulated", () -> assertThat(System.getProperty("user.name")).isEqualTo("ariadne")),
+                    dynamicContainer("group", List.of(dynamicTest("broken", () -> {
+                        throw new AssertionError("planted");
+                    }))),
+                    dynamicTest("skipped", () -> assumeTrue(false)));
+        }
+
+        @SimTest
+        @OnMachine
+        void both_annotations(Sim sim) {}
+
+        @Test
+        @OnMachine(seeds = {})
+        void no_seeds() {}
+
+        @Test
+        @OnMachine(hangSeconds = 1)
+        void spins() {
+            while (!isDone) {
+                // never waits
+            }
+        }
+
+        @SimTest(seeds = 1)
+        @Timeout(1)
+        void times_out(Sim sim) throws InterruptedException {
+            Thread.sleep(Long.MAX_VALUE);
+        }
+
+        @SimTest(seeds = 1)
+        void never_starts(Sim sim) {
+            sim.machine("app").run(() -> Thread.sleep(10));
+        }
+
+        @SimTest(seeds = 1)
+        void would_throw(Sim sim) {
+            sim.machine("app").run(() -> {
+                throw new AssertionError("planted");
+            });
+        }
+
+        @SimTest(seeds = 2)
+        void ends_early(Sim sim) {
+            sim.machine("server").run(() -> {
+                try (ServerSocket server = new ServerSocket(7000)) {
+                    server.accept().close();
+                }
+            });
+            sim.machine("client").run(() -> Thread.sleep(5_000));
+            sim.runFor(Duration.ofSeconds(1));
+        }
+    }
+
+    /** Called by reflection from {@link HiddenUse}. */
+    public static final class Helper {
+        private Helper() {}
+
+        public static void start(Sim sim) {
+            sim.machine("app").run(() -> {});
+        }
+    }
+}
+
+/** A top-level class, since a nested class would refer to its enclosing class. */
+@EnabledIf("programs.JunitResultsTest#runsSamples")
+class HiddenUse {
+    @SimTest(seeds = 2)
+    void calls_a_helper_by_reflection(Sim sim) throws ReflectiveOperationException {
+        Class.forName("programs.JunitResultsTest$Helper").getMethod("start", Sim.class).invoke(null, sim);
+        sim.runFor(Duration.ofSeconds(1));
+    }
+}
