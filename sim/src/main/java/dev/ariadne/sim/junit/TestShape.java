@@ -61,20 +61,25 @@ final class TestShape {
     static boolean needsOuterSetUp(Class<?> type) {
         return types(type).anyMatch(owner -> has(owner, "ClassTemplate", "EnabledIf", "DisabledIf"))
                 || fields(type).anyMatch(TestShape::isConditionOfInstance)
-                || methods(type)
-                        .anyMatch(method -> has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
-                                || AnnotationSupport.isAnnotated(method, SimTest.class))
-                || hierarchy(type).stream()
-                        .flatMap(owner -> Stream.of(owner.getDeclaredClasses()))
-                        .anyMatch(nested -> isInner(nested) && has(nested, "Nested") && declaresOuterUse(nested));
+                || declaresOuterUse(type, new LinkedHashSet<>());
     }
 
-    private static boolean declaresOuterUse(Class<?> nested) {
-        return has(nested, "ClassTemplate", "EnabledIf", "DisabledIf")
-                || Stream.of(nested.getDeclaredMethods())
-                        .anyMatch(method -> has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
-                                || AnnotationSupport.isAnnotated(method, SimTest.class))
-                || Stream.of(nested.getDeclaredClasses()).anyMatch(TestShape::declaresOuterUse);
+    private static boolean declaresOuterUse(Class<?> type, Set<Class<?>> seen) {
+        for (Class<?> owner : hierarchy(type)) {
+            if (seen.add(owner)
+                    && (has(owner, "ClassTemplate", "EnabledIf", "DisabledIf")
+                            || Stream.of(owner.getDeclaredMethods()).anyMatch(TestShape::usesOuterState)
+                            || Stream.of(owner.getDeclaredClasses())
+                                    .anyMatch(nested -> has(nested, "Nested") && declaresOuterUse(nested, seen)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean usesOuterState(Method method) {
+        return has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
+                || AnnotationSupport.isAnnotated(method, SimTest.class);
     }
 
     private static boolean isConditionOfInstance(Field field) {
