@@ -89,6 +89,12 @@ public final class TestThreads {
         }
     }
 
+    /** Returns whether a process adopts the thread, which therefore has its own stack and needs no continuation. */
+    public static boolean isClaimed(Thread thread) {
+        Entry entry = find(thread);
+        return entry != null && entry.isClaimed;
+    }
+
     /** Waits until the real threads of a run are idle, so that their progress in real time does not affect the simulation. */
     public static void awaitIdle(ClassLoader run) {
         for (Entry entry : entries) {
