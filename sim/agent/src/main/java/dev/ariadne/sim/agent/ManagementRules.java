@@ -1,16 +1,27 @@
 package dev.ariadne.sim.agent;
 
-/** Rules for the platform's management beans. */
+/** Rules for the platform's management beans and for other facilities that monitor the JVM. */
 final class ManagementRules {
     private ManagementRules() {}
 
     static void add(Rules rules) {
-        String management = "sun/management/VMManagementImpl.";
-        rules.answer(management + "getVmId()Ljava/lang/String;", "ProcessHooks.getVmId");
-        rules.answer(management + "getUptime()J", "ProcessHooks.getUptime");
-        rules.answer(management + "getStartupTime()J", "ProcessHooks.getStartupTime");
+        // Every other getter of the factory calls one of these methods.
+        String factory = "java/lang/management/ManagementFactory.getPlatform";
         rules.answer(
-                "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;",
-                "MachineHooks.beans");
+                factory + "MXBean(Ljava/lang/Class;)Ljava/lang/management/PlatformManagedObject;",
+                "ManagementHooks.bean");
+        rules.answer(factory + "MXBeans(Ljava/lang/Class;)Ljava/util/List;", "ManagementHooks.beans");
+        rules.answer(factory + "ManagementInterfaces()Ljava/util/Set;", "ManagementHooks.interfaces");
+        rules.answer(factory + "MBeanServer()Ljavax/management/MBeanServer;", "ManagementHooks.server");
+        rules.renew("javax/management/MBeanServerFactory.mBeanServerList");
+        rules.answer("javax/management/MBeanServerDelegate.getStamp()J", "ManagementHooks.serverStamp");
+
+        rules.answer(
+                "jdk/internal/platform/Metrics.systemMetrics()Ljdk/internal/platform/Metrics;",
+                "ManagementHooks.containerMetrics");
+        String recorder = "jdk/jfr/internal/JVMSupport.";
+        rules.answer(recorder + "isNotAvailable()Z", "ManagementHooks.lacksRecorder");
+        rules.answer(recorder + "ensureWithIllegalStateException()V", "ManagementHooks.requireRecorder");
+        rules.answer(recorder + "ensureWithIOException()V", "ManagementHooks.requireRecorderForIo");
     }
 }

@@ -70,6 +70,10 @@ final class Finalizers implements Runnable {
         finalizable.add(object);
     }
 
+    int pending() {
+        return due.size();
+    }
+
     int size() {
         return finalizable.size();
     }

@@ -41,8 +41,6 @@ final class Heap {
     long edenBytes;
     long peakEdenBytes;
     long totalBytes;
-    long directBuffers;
-    long directBytes;
     int cleaners;
 
     // Counted since the last collection.

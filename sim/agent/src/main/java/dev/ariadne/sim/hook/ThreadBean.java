@@ -1,0 +1,260 @@
+package dev.ariadne.sim.hook;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.LockInfo;
+import java.lang.management.MonitorInfo;
+import java.lang.management.ThreadInfo;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The threads of a simulated process, by their simulated IDs. */
+public final class ThreadBean extends PlatformBean implements ThreadMXBean {
+    private static final long LOCK_OWNER =
+            Guest.UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+
+    private boolean monitorsContention;
+    private boolean measuresCpuTime = true;
+    private boolean measuresAllocation = true;
+
+    ThreadBean(Guest guest) {
+        super(guest, ThreadMXBean.class, "java.lang:type=Threading");
+    }
+
+    private static Guest guestOf(Thread thread) {
+        return Objects.requireNonNull(Guest.of(thread));
+    }
+
+    private static long[] ids(List<Thread> threads) {
+        long[] ids = new long[threads.size()];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = ThreadHooks.number(threads.get(i));
+        }
+        return ids;
+    }
+
+    private @Nullable Thread find(long id) {
+        for (Thread thread : owner.threads()) {
+            if (ThreadHooks.number(thread) == id) {
+                return thread;
+            }
+        }
+        if (id <= 0) {
+            throw new IllegalArgumentException("Invalid thread ID: " + id);
+        }
+        return null;
+    }
+
+    // Counts.
+
+    @Override public int getThreadCount() { return owner.threads().size(); }
+    @Override public int getPeakThreadCount() { return owner.peakThreads(); }
+    @Override public void resetPeakThreadCount() { owner.resetPeakThreads(); }
+    @Override public long getTotalStartedThreadCount() { return owner.startedThreads(); }
+    @Override public long[] getAllThreadIds() { return ids(owner.threads()); }
+
+    @Override
+    public int getDaemonThreadCount() {
+        int count = 0;
+        for (Thread thread : owner.threads()) {
+            count += thread.isDaemon() ? 1 : 0;
+        }
+        return count;
+    }
+
+    // Processor time and allocation.
+
+    @Override public boolean isThreadCpuTimeSupported() { return true; }
+    @Override public boolean isCurrentThreadCpuTimeSupported() { return true; }
+    @Override public boolean isThreadCpuTimeEnabled() { return measuresCpuTime; }
+    @Override public void setThreadCpuTimeEnabled(boolean enable) { measuresCpuTime = enable; }
+
+    @Override
+    public long getCurrentThreadCpuTime() {
+        return getThreadCpuTime(ThreadHooks.number(Thread.currentThread()));
+    }
+
+    @Override public long getCurrentThreadUserTime() { return getCurrentThreadCpuTime(); }
+
+    @Override
+    public long getThreadCpuTime(long id) {
+        Thread thread = find(id);
+        afterReading();
+        return thread == null || !measuresCpuTime ? -1 : guestOf(thread).cpuNanos();
+    }
+
+    @Override public long getThreadUserTime(long id) { return getThreadCpuTime(id); }
+    @Override public long[] getThreadCpuTime(long[] ids) { return Arrays.stream(ids).map(this::getThreadCpuTime).toArray(); }
+    @Override public long[] getThreadUserTime(long[] ids) { return getThreadCpuTime(ids); }
+    @Override public boolean isThreadAllocatedMemorySupported() { return true; }
+    @Override public boolean isThreadAllocatedMemoryEnabled() { return measuresAllocation; }
+    @Override public void setThreadAllocatedMemoryEnabled(boolean enable) { measuresAllocation = enable; }
+
+    @Override
+    public long getCurrentThreadAllocatedBytes() {
+        return getThreadAllocatedBytes(ThreadHooks.number(Thread.currentThread()));
+    }
+
+    /** Allocation is not attributed to threads, so this returns the total of the process. */
+    @Override public long getThreadAllocatedBytes(long id) { return find(id) == null ? -1 : getTotalThreadAllocatedBytes(); }
+    @Override public long[] getThreadAllocatedBytes(long[] ids) { return Arrays.stream(ids).map(this::getThreadAllocatedBytes).toArray(); }
+
+    @SuppressWarnings("MissingOverride") // not every update of JDK 17 declares it
+    public long getTotalThreadAllocatedBytes() { return measuresAllocation ? Heap.of(guest()).totalBytes : -1; }
+
+    // Locks.
+
+    @Override public boolean isThreadContentionMonitoringSupported() { return true; }
+    @Override public boolean isThreadContentionMonitoringEnabled() { return monitorsContention; }
+    @Override public void setThreadContentionMonitoringEnabled(boolean enable) { monitorsContention = enable; }
+    @Override public boolean isObjectMonitorUsageSupported() { return true; }
+    @Override public boolean isSynchronizerUsageSupported() { return true; }
+    @Override public long @Nullable [] findMonitorDeadlockedThreads() { return deadlocked(true); }
+    @Override public long @Nullable [] findDeadlockedThreads() { return deadlocked(false); }
+
+    private long @Nullable [] deadlocked(boolean monitorsOnly) {
+        List<Thread> all = owner.threads();
+        List<Thread> found = new ArrayList<>();
+        for (Thread first : all) {
+            Thread at = awaitedOwner(first, monitorsOnly);
+            for (int steps = 0; at != null && at != first && steps < all.size(); steps++) {
+                at = awaitedOwner(at, monitorsOnly);
+            }
+            if (at == first) {
+                found.add(first);
+            }
+        }
+        return found.isEmpty() ? null : ids(found);
+    }
+
+    private @Nullable Thread awaitedOwner(Thread thread, boolean monitorsOnly) {
+        Guest guest = guestOf(thread);
+        boolean needsLock = guest.state() == Thread.State.BLOCKED || (!monitorsOnly && guest.awaitedMonitor() == null);
+        return needsLock ? lockOwner(thread) : null;
+    }
+
+    private static @Nullable Object awaitedLock(Thread thread) {
+        Guest guest = guestOf(thread);
+        Object monitor = guest.awaitedMonitor();
+        return guest.state() == Thread.State.RUNNABLE ? null : monitor != null ? monitor : LockSupport.getBlocker(thread);
+    }
+
+    private @Nullable Thread lockOwner(Thread waiting) {
+        Object lock = awaitedLock(waiting);
+        boolean isMonitor = guestOf(waiting).awaitedMonitor() != null;
+        Object holder = !isMonitor && lock instanceof AbstractOwnableSynchronizer
+                ? Guest.UNSAFE.getReference(lock, LOCK_OWNER)
+                : null;
+        for (Thread thread : owner.threads()) {
+            if (thread == holder || (isMonitor && thread != waiting && contains(guestOf(thread).heldMonitors(), lock))) {
+                return thread;
+            }
+        }
+        return null;
+    }
+
+    private static boolean contains(List<Object> objects, @Nullable Object wanted) {
+        for (Object object : objects) {
+            if (object == wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // Thread information.
+
+    @Override public @Nullable ThreadInfo getThreadInfo(long id) { return getThreadInfo(id, 0); }
+    @Override public @Nullable ThreadInfo getThreadInfo(long id, int maxDepth) { return getThreadInfo(new long[] {id}, maxDepth)[0]; }
+    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids) { return getThreadInfo(ids, 0); }
+    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids, int maxDepth) { return getThreadInfo(ids, false, false, maxDepth); }
+    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids, boolean monitors, boolean synchronizers) { return getThreadInfo(ids, monitors, synchronizers, Integer.MAX_VALUE); }
+    @Override public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers) { return dumpAllThreads(monitors, synchronizers, Integer.MAX_VALUE); }
+    @Override public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers, int maxDepth) { return getThreadInfo(getAllThreadIds(), monitors, synchronizers, maxDepth); }
+
+    @Override
+    public @Nullable ThreadInfo[] getThreadInfo(long[] ids, boolean monitors, boolean synchronizers, int maxDepth) {
+        if (maxDepth < 0) {
+            throw new IllegalArgumentException("maxDepth must not be negative: " + maxDepth);
+        }
+        @Nullable ThreadInfo[] all = new @Nullable ThreadInfo[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            Thread thread = find(ids[i]);
+            all[i] = thread == null ? null : describe(thread, monitors, synchronizers, maxDepth);
+        }
+        return all;
+    }
+
+    private ThreadInfo describe(Thread thread, boolean monitors, boolean synchronizers, int maxDepth) {
+        Guest guest = guestOf(thread);
+        Object lock = awaitedLock(thread);
+        LockInfo lockInfo = lock == null ? null : lockInfo(lock);
+        Thread holder = lockOwner(thread);
+        StackTraceElement[] stack = maxDepth == 0 ? new StackTraceElement[0] : thread.getStackTrace();
+        ThreadInfo info;
+        try {
+            Guest.UNSAFE.ensureClassInitialized(ThreadInfo.class);
+            info = (ThreadInfo) Guest.UNSAFE.allocateInstance(ThreadInfo.class);
+        } catch (InstantiationException e) {
+            throw new IllegalStateException(e);
+        }
+        set(info, "threadName", thread.getName());
+        set(info, "threadState", guest.state());
+        set(info, "lock", lockInfo);
+        set(info, "lockName", lockInfo == null ? null : lockInfo.toString());
+        set(info, "lockOwnerName", holder == null ? null : holder.getName());
+        set(info, "stackTrace", Arrays.copyOf(stack, Math.min(stack.length, maxDepth)));
+        set(info, "lockedMonitors", monitors ? monitors(guest) : new MonitorInfo[0]);
+        set(info, "lockedSynchronizers", synchronizers ? contendedLocks(thread) : new LockInfo[0]);
+        setLong(info, "threadId", ThreadHooks.number(thread));
+        setLong(info, "lockOwnerId", holder == null ? -1 : ThreadHooks.number(holder));
+        setLong(info, "blockedCount", guest.blockedCount());
+        setLong(info, "blockedTime", monitorsContention ? guest.blockedNanos() / MILLI : -1);
+        setLong(info, "waitedCount", guest.waitedCount());
+        setLong(info, "waitedTime", monitorsContention ? guest.waitedNanos() / MILLI : -1);
+        Guest.UNSAFE.putBoolean(info, offset("daemon"), thread.isDaemon());
+        Guest.UNSAFE.putInt(info, offset("priority"), thread.getPriority());
+        return info;
+    }
+
+    private static MonitorInfo[] monitors(Guest guest) {
+        List<MonitorInfo> all = new ArrayList<>();
+        for (Object monitor : guest.heldMonitors()) {
+            all.add(0, new MonitorInfo(monitor.getClass().getName(), HashHooks.identityHashCode(monitor), -1, null));
+        }
+        return all.toArray(new MonitorInfo[0]);
+    }
+
+    /** Returns the locks that a thread holds and another thread waits for. The simulation does not track the others. */
+    private LockInfo[] contendedLocks(Thread holder) {
+        List<Object> locks = new ArrayList<>();
+        for (Thread thread : owner.threads()) {
+            if (awaitedLock(thread) instanceof AbstractOwnableSynchronizer lock
+                    && Guest.UNSAFE.getReference(lock, LOCK_OWNER) == holder
+                    && !contains(locks, lock)) {
+                locks.add(lock);
+            }
+        }
+        return locks.stream().map(ThreadBean::lockInfo).toArray(LockInfo[]::new);
+    }
+
+    private static LockInfo lockInfo(Object lock) {
+        return new LockInfo(lock.getClass().getName(), HashHooks.identityHashCode(lock));
+    }
+
+    private static long offset(String field) {
+        return Guest.UNSAFE.objectFieldOffset(ThreadInfo.class, field);
+    }
+
+    private static void set(ThreadInfo info, String field, @Nullable Object value) {
+        Guest.UNSAFE.putReference(info, offset(field), value);
+    }
+
+    private static void setLong(ThreadInfo info, String field, long value) {
+        Guest.UNSAFE.putLong(info, offset(field), value);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.ariadne.sim.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import programs.BeanCases;
+import programs.GarbageCases;
+
+/** Checks that the real collector and the real JVM do not show on a machine. */
+class HeapAndBeansTest {
+    @Test
+    void garbage_is_collected_at_points_that_only_the_program_determines() {
+        List<String> lines = run(GarbageCases.class, false);
+        assertThat(lines)
+                .containsExactly(
+                        "explicit: true true true",
+                        "order: [0, 1, 3, 4]",
+                        "enqueue: null true false",
+                        "cleaner: Cleaner-",
+                        "finalizer: true",
+                        "timer: true",
+                        "ended thread: true",
+                        "compiled local: true",
+                        "polling: 199998",
+                        "weak map: 37",
+                        "allocation: true");
+        assertThat(run(GarbageCases.class, true)).isEqualTo(lines);
+    }
+
+    @Test
+    void platform_beans_describe_the_simulated_machine() {
+        List<String> lines = run(BeanCases.class, false);
+        assertThat(lines)
+                .startsWith(
+                        "machine: 2 4",
+                        "heap: 1 true",
+                        "option: true",
+                        "servers: 1",
+                        "recorder: false",
+                        "blocked: BLOCKED by main true true",
+                        "deadlock: 2 true")
+                .contains("attribute java.lang:type=Threading DaemonThreadCount: 0");
+        assertThat(run(BeanCases.class, true)).isEqualTo(lines);
+    }
+
+    private static List<String> run(Class<?> program, boolean collectsForReal) {
+        List<String> lines = new ArrayList<>();
+        Sim played = Sim.play(
+                sim -> {
+                    sim.machine("box").onPrint(lines::add).main(program.getName());
+                    if (collectsForReal) {
+                        sim.after(Duration.ofMillis(50), System::gc);
+                    }
+                    sim.runFor(Duration.ofSeconds(30));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(played.violation()).isNull();
+        return lines;
+    }
+}
