@@ -15,6 +15,9 @@ final class ManagementRules {
         rules.answer(factory + "MBeanServer()Ljavax/management/MBeanServer;", "ManagementHooks.server");
         rules.renew("javax/management/MBeanServerFactory.mBeanServerList");
         rules.answer("javax/management/MBeanServerDelegate.getStamp()J", "ManagementHooks.serverStamp");
+        rules.enter(
+                "java/util/concurrent/locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread(Ljava/lang/Thread;)V",
+                "ManagementHooks.setsOwner");
 
         rules.answer(
                 "jdk/internal/platform/Metrics.systemMetrics()Ljdk/internal/platform/Metrics;",

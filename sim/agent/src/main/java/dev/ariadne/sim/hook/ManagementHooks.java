@@ -2,16 +2,20 @@ package dev.ariadne.sim.hook;
 
 import java.io.IOException;
 import java.lang.management.PlatformManagedObject;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerBuilder;
+import javax.management.MBeanServerConnection;
 import javax.management.MBeanServerDelegate;
 import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each simulated process its own platform beans and platform MBean server, and hides the monitoring facilities of the host. */
@@ -26,6 +30,10 @@ public final class ManagementHooks {
 
         @Nullable
         MBeanServer server;
+
+        /** The server's table of MXBean names, which the JDK references only weakly. */
+        @Nullable
+        Object names;
     }
 
     private ManagementHooks() {}
@@ -98,8 +106,24 @@ public final class ManagementHooks {
         for (PlatformBean bean : platform.beans) {
             register(server, bean, hasBuilder);
         }
+        addNames(platform, server);
         Reflect.call(Reflect.method(MBeanServerFactory.class, "addMBeanServer", MBeanServer.class), null, server);
         return server;
+    }
+
+    /** Lets the program's own MXBeans refer to platform beans, which the server translates into names. */
+    private static void addNames(Platform platform, MBeanServer server) {
+        Guest.beginOutside();
+        try {
+            Class<?> table = Reflect.type("com.sun.jmx.mbeanserver.MXBeanLookup");
+            platform.names = Reflect.call(Reflect.method(table, "lookupFor", MBeanServerConnection.class), null, server);
+            Method add = Reflect.method(table, "addReference", ObjectName.class, Object.class);
+            for (PlatformBean bean : platform.beans) {
+                Reflect.call(add, platform.names, bean.getObjectName(), bean);
+            }
+        } finally {
+            Guest.endOutside();
+        }
     }
 
     /** Creates a server without taking simulated time. */
@@ -126,6 +150,13 @@ public final class ManagementHooks {
             throw new IllegalStateException(e);
         } finally {
             Outside.endIf(!isOfProgram);
+        }
+    }
+
+    /** Records a change of a lock's owner, because the JVM finds the locks of a thread only by searching the real heap. */
+    public static void setsOwner(AbstractOwnableSynchronizer lock, @Nullable Thread owner) {
+        if (Guest.isHere()) {
+            OwnedLocks.move(lock, owner);
         }
     }
 

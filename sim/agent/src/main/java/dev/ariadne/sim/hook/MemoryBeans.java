@@ -5,10 +5,13 @@ import com.sun.management.GcInfo;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryManagerMXBean;
+import java.lang.management.MemoryNotificationInfo;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
+import javax.management.MBeanNotificationInfo;
+import javax.management.Notification;
 import org.jspecify.annotations.Nullable;
 
 /** The beans that describe the simulated {@link Heap}. They use the names of G1, which monitoring libraries recognize. */
@@ -53,6 +56,12 @@ public final class MemoryBeans {
         Memory(Guest guest, Heap heap) {
             super(guest, MemoryMXBean.class, "java.lang:type=Memory");
             this.heap = heap;
+        }
+
+        @Override
+        public MBeanNotificationInfo[] getNotificationInfo() {
+            String[] types = {MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED, MemoryNotificationInfo.MEMORY_COLLECTION_THRESHOLD_EXCEEDED};
+            return new MBeanNotificationInfo[] {new MBeanNotificationInfo(types, Notification.class.getName(), "Memory Notification")};
         }
 
         @Override public int getObjectPendingFinalizationCount() { return heap.finalizers.pending(); }

@@ -5,11 +5,13 @@ import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
 import javax.management.DynamicMBean;
+import javax.management.ImmutableDescriptor;
 import javax.management.InvalidAttributeValueException;
 import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.NotificationBroadcasterSupport;
 import javax.management.ReflectionException;
+import javax.management.StandardEmitterMBean;
 import javax.management.StandardMBean;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ final class RegisteredBean extends NotificationBroadcasterSupport implements Dyn
     private final PlatformBean bean;
     private @Nullable StandardMBean adapter;
 
-    /** While the server registers the bean, it needs only the class name. */
+    /** While the server registers the bean, it needs only the class name and the kind of bean. */
     boolean isRegistered;
 
     RegisteredBean(PlatformBean bean) {
@@ -38,12 +40,12 @@ final class RegisteredBean extends NotificationBroadcasterSupport implements Dyn
     }
 
     private <T> StandardMBean adapt(Class<T> type) {
-        StandardMBean adapted = new StandardMBean(type.cast(bean), type, true);
+        StandardMBean adapted = new StandardEmitterMBean(type.cast(bean), type, true, bean);
         adapted.getMBeanInfo();
         return adapted;
     }
 
-    @Override public MBeanInfo getMBeanInfo() { return isRegistered ? adapter().getMBeanInfo() : new MBeanInfo(bean.getClass().getName(), null, null, null, null, null); }
+    @Override public MBeanInfo getMBeanInfo() { return isRegistered ? adapter().getMBeanInfo() : new MBeanInfo(bean.getClass().getName(), null, null, null, null, null, new ImmutableDescriptor("mxbean=true")); }
     @Override public Object getAttribute(String name) throws AttributeNotFoundException, MBeanException, ReflectionException { return adapter().getAttribute(name); }
     @Override public void setAttribute(Attribute attribute) throws AttributeNotFoundException, InvalidAttributeValueException, MBeanException, ReflectionException { adapter().setAttribute(attribute); }
     @Override public AttributeList getAttributes(String[] names) { return adapter().getAttributes(names); }

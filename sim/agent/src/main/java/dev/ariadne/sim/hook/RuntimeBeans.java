@@ -109,7 +109,7 @@ public final class RuntimeBeans {
         @Override public void setVerbose(boolean value) { isVerbose = value; }
     }
 
-    /** The compiler, which takes no time. */
+    /** The compiler, whose total time is constant. */
     public static final class Compilation extends PlatformBean implements CompilationMXBean {
         Compilation(Guest guest) {
             super(guest, CompilationMXBean.class, "java.lang:type=Compilation");
@@ -117,7 +117,7 @@ public final class RuntimeBeans {
 
         @Override public String getName() { return "HotSpot 64-Bit Tiered Compilers"; }
         @Override public boolean isCompilationTimeMonitoringSupported() { return true; }
-        @Override public long getTotalCompilationTime() { return 0; }
+        @Override public long getTotalCompilationTime() { return 100; }
     }
 
     /** The options of the JVM that libraries commonly read. Any other option does not exist. */

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads of a simulated process, by their simulated IDs. */
 public final class ThreadBean extends PlatformBean implements ThreadMXBean {
-    private static final long LOCK_OWNER =
-            Guest.UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
-
     private boolean monitorsContention;
     private boolean measuresCpuTime = true;
     private boolean measuresAllocation = true;
@@ -37,8 +34,19 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         return ids;
     }
 
-    private @Nullable Thread find(long id) {
+    /** Returns the live threads. As in the JDK, the bean does not show virtual threads. */
+    private List<Thread> threads() {
+        List<Thread> platform = new ArrayList<>();
         for (Thread thread : owner.threads()) {
+            if (!thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread")) {
+                platform.add(thread);
+            }
+        }
+        return platform;
+    }
+
+    private @Nullable Thread find(long id) {
+        for (Thread thread : threads()) {
             if (ThreadHooks.number(thread) == id) {
                 return thread;
             }
@@ -51,16 +59,16 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
 
     // Counts.
 
-    @Override public int getThreadCount() { return owner.threads().size(); }
+    @Override public int getThreadCount() { return threads().size(); }
     @Override public int getPeakThreadCount() { return owner.peakThreads(); }
     @Override public void resetPeakThreadCount() { owner.resetPeakThreads(); }
     @Override public long getTotalStartedThreadCount() { return owner.startedThreads(); }
-    @Override public long[] getAllThreadIds() { return ids(owner.threads()); }
+    @Override public long[] getAllThreadIds() { return ids(threads()); }
 
     @Override
     public int getDaemonThreadCount() {
         int count = 0;
-        for (Thread thread : owner.threads()) {
+        for (Thread thread : threads()) {
             count += thread.isDaemon() ? 1 : 0;
         }
         return count;
@@ -117,7 +125,7 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
     @Override public long @Nullable [] findDeadlockedThreads() { return deadlocked(false); }
 
     private long @Nullable [] deadlocked(boolean monitorsOnly) {
-        List<Thread> all = owner.threads();
+        List<Thread> all = threads();
         List<Thread> found = new ArrayList<>();
         for (Thread first : all) {
             Thread at = awaitedOwner(first, monitorsOnly);
@@ -146,10 +154,10 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
     private @Nullable Thread lockOwner(Thread waiting) {
         Object lock = awaitedLock(waiting);
         boolean isMonitor = guestOf(waiting).awaitedMonitor() != null;
-        Object holder = !isMonitor && lock instanceof AbstractOwnableSynchronizer
-                ? Guest.UNSAFE.getReference(lock, LOCK_OWNER)
+        Object holder = !isMonitor && lock instanceof AbstractOwnableSynchronizer synchronizer
+                ? OwnedLocks.owner(synchronizer)
                 : null;
-        for (Thread thread : owner.threads()) {
+        for (Thread thread : threads()) {
             if (thread == holder || (isMonitor && thread != waiting && contains(guestOf(thread).heldMonitors(), lock))) {
                 return thread;
             }
@@ -209,7 +217,7 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         set(info, "lockOwnerName", holder == null ? null : holder.getName());
         set(info, "stackTrace", Arrays.copyOf(stack, Math.min(stack.length, maxDepth)));
         set(info, "lockedMonitors", monitors ? monitors(guest) : new MonitorInfo[0]);
-        set(info, "lockedSynchronizers", synchronizers ? contendedLocks(thread) : new LockInfo[0]);
+        set(info, "lockedSynchronizers", synchronizers ? locks(thread) : new LockInfo[0]);
         setLong(info, "threadId", ThreadHooks.number(thread));
         setLong(info, "lockOwnerId", holder == null ? -1 : ThreadHooks.number(holder));
         setLong(info, "blockedCount", guest.blockedCount());
@@ -229,17 +237,8 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         return all.toArray(new MonitorInfo[0]);
     }
 
-    /** Returns the locks that a thread holds and another thread waits for. The simulation does not track the others. */
-    private LockInfo[] contendedLocks(Thread holder) {
-        List<Object> locks = new ArrayList<>();
-        for (Thread thread : owner.threads()) {
-            if (awaitedLock(thread) instanceof AbstractOwnableSynchronizer lock
-                    && Guest.UNSAFE.getReference(lock, LOCK_OWNER) == holder
-                    && !contains(locks, lock)) {
-                locks.add(lock);
-            }
-        }
-        return locks.stream().map(ThreadBean::lockInfo).toArray(LockInfo[]::new);
+    private static LockInfo[] locks(Thread thread) {
+        return OwnedLocks.of(thread).stream().map(ThreadBean::lockInfo).toArray(LockInfo[]::new);
     }
 
     private static LockInfo lockInfo(Object lock) {
