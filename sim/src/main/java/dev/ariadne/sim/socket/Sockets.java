@@ -43,6 +43,9 @@ public final class Sockets extends NetCalls {
     private final TreeMap<Integer, Descriptor> open = new TreeMap<>();
     private int next = FIRST;
 
+    /** Detects a loop that only opens and closes descriptors, which would also stop the clock. */
+    private final PollingLoop churn = new PollingLoop();
+
     /** Counts successful reads, writes and accepts, to tell a busy selector from a spinning one. */
     private long transfers;
 
@@ -84,12 +87,17 @@ public final class Sockets extends NetCalls {
     /** Returns a descriptor for a call that does not wait. First lets time pass if the caller is polling it in a loop. */
     private Descriptor polled(int number) {
         Descriptor found = find(number);
-        long pause = found.polling.pauseNanos(host.now());
-        if (pause > 0) {
-            found.waiting.await(thread(), pause, false);
-            found.polling.resumed(host.now());
-        }
+        pauseIfLooping(found.polling, found);
         return found;
+    }
+
+    /** Pauses if a loop has been detected. A change of the descriptor ends the pause early. */
+    private void pauseIfLooping(PollingLoop loop, Descriptor descriptor) {
+        long pause = loop.pauseNanos(host.now());
+        if (pause > 0) {
+            descriptor.waiting.await(thread(), pause, false);
+            loop.resumed(host.now());
+        }
     }
 
     private void transferred(Descriptor descriptor, boolean hasTransferred) {
@@ -332,6 +340,8 @@ public final class Sockets extends NetCalls {
         while (hasTime && !closed.isFlushed()) {
             hasTime = await(closed, until);
         }
+        pauseIfLooping(churn, closed);
+        churn.polled(false);
     }
 
     @Override
