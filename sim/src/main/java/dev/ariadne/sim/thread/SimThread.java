@@ -7,6 +7,7 @@ import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.hook.TestThreads;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Timer;
 import java.io.PrintStream;
@@ -116,7 +117,7 @@ public final class SimThread extends Guest {
         this.number = number;
         label = "thread" + number;
         draws = threads.host.draws("thread.draws." + number);
-        if (threads.relay.carriers().areUsed()) {
+        if (threads.relay.carriers().areUsed() && !TestThreads.isClaimed(thread)) {
             continuation = Continuations.of(this::live);
             inside = true; // until it begins
         } else {
@@ -493,6 +494,11 @@ public final class SimThread extends Guest {
     public void starts(Thread other) {
         checkAlive();
         threads.add(other);
+    }
+
+    @Override
+    public void adopt(Thread other) {
+        simulate(() -> threads.add(other));
     }
 
     @Override

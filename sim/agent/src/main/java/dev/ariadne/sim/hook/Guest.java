@@ -99,6 +99,9 @@ public abstract class Guest {
     /** Hears that this guest starts a thread, which then begins in {@link #begin}. */
     public abstract void starts(Thread thread);
 
+    /** Adds a parked real thread to this process. The thread then calls {@link #begin}; see {@link TestThreads}. */
+    public abstract void adopt(Thread thread);
+
     /** Waits on the new thread itself until it may run. */
     public abstract void begin();
 

@@ -55,6 +55,7 @@ public final class ThreadHooks {
 
     /** Before a thread is started. */
     public static void starts(Thread thread) {
+        TestThreads.starts(thread);
         Guest guest = Guest.current();
         if (guest != null && Guest.of(thread) == null) {
             guest.inside = true;
@@ -265,7 +266,7 @@ public final class ThreadHooks {
         if (guest == null && Guest.of(Thread.currentThread()) != null) {
             Baton.rest(); // and looks again: who wakes a simulated thread does it in the simulation
         } else if (guest == null) {
-            unsafe.park(isAbsolute, time);
+            TestThreads.park(unsafe, isAbsolute, time);
         } else if (isAbsolute) {
             guest.parkUntil(time);
         } else {
@@ -276,6 +277,10 @@ public final class ThreadHooks {
     public static void unpark(Unsafe unsafe, Object thread) {
         Guest guest = Guest.of((Thread) thread);
         if (guest == null) {
+            Guest current = Guest.current();
+            if (TestThreads.claim((Thread) thread) && current != null) {
+                current.adopt((Thread) thread);
+            }
             unsafe.unpark(thread);
         } else {
             guest.unpark();

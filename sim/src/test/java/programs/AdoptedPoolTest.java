@@ -1,0 +1,37 @@
+package programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** A machine adopts the threads of a pool that set-up code started. */
+class AdoptedPoolTest {
+    private final ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
+    private String user = "";
+
+    @BeforeEach
+    void start() throws Exception {
+        pool.submit(() -> {}).get();
+        pool.submit(() -> {}).get();
+    }
+
+    @AfterEach
+    void stop() {
+        pool.shutdownNow();
+    }
+
+    @SimTest(seeds = 5)
+    void task_runs_on_the_machine_in_simulated_time(Sim sim) {
+        sim.machine("app").run(() -> user = pool.schedule(() -> System.getProperty("user.name"), 20, TimeUnit.MINUTES)
+                .get());
+        sim.runFor(Duration.ofMinutes(30));
+        assertThat(user).isEqualTo("ariadne");
+    }
+}
