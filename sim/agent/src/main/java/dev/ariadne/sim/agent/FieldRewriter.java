@@ -5,43 +5,69 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Routes accesses to static fields of the JDK through hooks, for the fields that have a rule. */
+/** Routes accesses to static fields of the JDK through hooks, for the fields that are per-process or have a rule. */
 final class FieldRewriter extends MethodVisitor {
+    private static final String OBJECT = "Ljava/lang/Object;";
+
     private final Rules rules;
-    private final String method;
+    private final StaticSlots slots;
+    private final String owner;
+    private final boolean isInitializer;
 
     FieldRewriter(MethodVisitor next, Rules rules, String owner, String method) {
         super(Opcodes.ASM9, next);
         this.rules = rules;
-        this.method = method;
+        this.owner = owner;
+        slots = StaticSlots.of(rules);
+        isInitializer = method.startsWith("<clinit>");
     }
 
     @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-        boolean isOwned = rules.owned.contains(type + "." + name) && !method.startsWith("<clinit>");
-        if (isOwned && opcode == Opcodes.PUTSTATIC) {
-            super.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
-            own("write", "Ljava/lang/Object;", type + "." + name, descriptor);
+        boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+        // The real static initializer sets up the real fields.
+        if (!isStatic || (isInitializer && type.equals(owner))) {
+            super.visitFieldInsn(opcode, type, name, descriptor);
+            return;
         }
-        super.visitFieldInsn(opcode, type, name, descriptor);
-        if (isOwned && opcode == Opcodes.GETSTATIC) {
-            boolean beginsNew = rules.renewed.contains(type + "." + name);
-            own(beginsNew ? "readNew" : "read", "", type + "." + name, descriptor);
-        }
+        int slot = slots.slot(type, name, descriptor);
         if (opcode == Opcodes.GETSTATIC) {
-            Hook hook = rules.reads.get(type + "." + name);
-            if (hook != null && !method.startsWith("<clinit>")) {
-                rules.matched.add(type + "." + name);
-                call(hook, "(" + descriptor + ")" + descriptor);
-            }
+            read(type, name, descriptor, slot);
+        } else if (slot == StaticSlots.SHARED) {
+            super.visitFieldInsn(opcode, type, name, descriptor);
+        } else {
+            // The hook also writes the real field, so the class must be initialized first.
+            super.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
+            super.visitInsn(Type.getType(descriptor).getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);
+            super.visitLdcInsn(slot);
+            call(Rules.hook("StaticHooks.put"), "(" + erased(descriptor) + "I)V");
         }
     }
 
-    private void own(String hook, String more, String field, String descriptor) {
-        rules.matched.add(field);
-        super.visitLdcInsn(field);
-        call(Rules.hook("StaticHooks." + hook), "(Ljava/lang/Object;" + more + "Ljava/lang/String;)Ljava/lang/Object;");
-        super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
+    private void read(String type, String name, String descriptor, int slot) {
+        super.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
+        if (slot != StaticSlots.SHARED) {
+            String erased = erased(descriptor);
+            super.visitLdcInsn(slot);
+            call(Rules.hook("StaticHooks.get"), "(" + erased + "I)" + erased);
+            if (erased.equals(OBJECT)) {
+                super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
+            }
+        }
+        Hook hook = rules.reads.get(type + "." + name);
+        if (hook != null) {
+            rules.matched.add(type + "." + name);
+            call(hook, "(" + descriptor + ")" + descriptor);
+        }
+    }
+
+    /** Returns the type that a value has on the operand stack. */
+    private static String erased(String descriptor) {
+        return switch (descriptor.charAt(0)) {
+            case 'L', '[' -> OBJECT;
+            case 'J', 'F', 'D' -> descriptor;
+            default -> "I";
+        };
     }
 
     private void call(Hook hook, String descriptor) {

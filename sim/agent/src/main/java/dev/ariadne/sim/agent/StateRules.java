@@ -1,46 +1,209 @@
 package dev.ariadne.sim.agent;
 
+import java.util.List;
+
 /** Rules that give each simulated process its own copy of the JDK's mutable static state. */
 final class StateRules {
     private StateRules() {}
 
     static void add(Rules rules) {
-        rules.read("java/net/HttpURLConnection.followRedirects", "StaticHooks.followRedirects");
-        rules.answer("java/net/HttpURLConnection.setFollowRedirects(Z)V", "StaticHooks.setFollowRedirects");
-        String property = "Property(Ljava/lang/String;";
-        rules.answer("java/security/Security.get" + property + ")Ljava/lang/String;", "StaticHooks.getProperty");
-        rules.answer("java/security/Security.set" + property + "Ljava/lang/String;)V", "StaticHooks.setProperty");
-        rules.own(
+        ProcessStatics statics = statics();
+        for (String name : statics.namedClasses()) {
+            // A prefix covers the nested classes, and does not load the class as an exact name would.
+            rules.search(name.equals("java/lang/Thread") ? name : name + "*");
+        }
+        for (String name : statics.declaredPackages()) {
+            rules.search(name + "/*");
+        }
+        // These classes use fields that are declared by their type or in another class.
+        rules.search(
+                "com/sun/beans/*",
+                "com/sun/jmx/*",
+                "com/sun/security/sasl/*",
+                "java/beans/*",
+                "java/lang/Math",
+                "java/lang/StrictMath",
+                "java/nio/file/TempFileHelper*",
+                "jdk/internal/logger/DefaultLoggerFinder*");
+        // The default context is accessed through a VarHandle, which field rewriting does not see.
+        String context = "Ljavax/net/ssl/SSLContext;";
+        rules.answer("javax/net/ssl/SSLContext.getDefault()" + context, "SecurityHooks.getDefault");
+        rules.answer("javax/net/ssl/SSLContext.setDefault(" + context + ")V", "SecurityHooks.setDefault");
+        rules.outside.removeAll(List.of(
+                "javax/net/ssl/SSLContext.getDefault()" + context,
+                "sun/security/jca/ProviderConfig.getProvider()Ljava/security/Provider;"));
+        // So is the logger of security events, which machines therefore do not log.
+        rules.answer("jdk/internal/event/EventHelper.isLoggingSecurity()Z", "SecurityHooks.logsEvents");
+        entropy(rules);
+    }
+
+    /** Replaces the sources of entropy instead of {@code SecureRandom} itself, so that seeded and third-party algorithms work. */
+    private static void entropy(Rules rules) {
+        rules.answers.remove("java/security/SecureRandom.nextBytes([B)V");
+        String device = "sun/security/provider/NativePRNG$RandomIO.";
+        rules.answer(device + "implNextBytes([B)V", "ChanceHooks.fill");
+        rules.answer(device + "implGenerateSeed(I)[B", "ChanceHooks.generateSeed");
+        rules.answer(device + "implSetSeed([B)V", "ChanceHooks.ignoreSeed");
+        rules.answer("sun/security/provider/SeedGenerator.generateSeed([B)V", "ChanceHooks.fill");
+        rules.answer("sun/security/provider/SeedGenerator.getSystemEntropy()[B", "ChanceHooks.systemEntropy");
+        String factory = "java/util/random/RandomGeneratorFactory.";
+        String generator = "Ljava/util/random/RandomGenerator;";
+        rules.returns(factory + "create()" + generator, "ChanceHooks.reseed");
+        rules.returns(factory + "of(Ljava/lang/String;Ljava/lang/Class;)" + generator, "ChanceHooks.reseed");
+    }
+
+    /** Returns the declarations of the per-process fields. */
+    static ProcessStatics statics() {
+        ProcessStatics statics = new ProcessStatics();
+        base(statics);
+        logging(statics);
+        security(statics);
+        network(statics);
+        services(statics);
+        return statics;
+    }
+
+    private static void base(ProcessStatics statics) {
+        statics.types("java/util/Random", "java/security/SecureRandom");
+        statics.fields(
                 "java/lang/Thread.defaultUncaughtExceptionHandler",
+                "java/util/Date.defaultCenturyStart",
+                "java/util/ResourceBundle.cacheList",
+                "java/util/ResourceBundle.referenceQueue",
+                "java/util/TimeZone.defaultTimeZone",
+                "java/util/Timer.nextSerialNumber");
+        statics.supplied(
                 "java/util/Locale.defaultLocale",
                 "java/util/Locale.defaultDisplayLocale",
-                "java/util/Locale.defaultFormatLocale",
-                "java/util/TimeZone.defaultTimeZone",
+                "java/util/Locale.defaultFormatLocale");
+        if (Runtime.version().feature() < 18) { // later releases use UTF-8 on every host
+            statics.fields("java/nio/charset/Charset.defaultCharset");
+        }
+        statics.classes("java/io/ObjectInputFilter$Config", "java/util/ResourceBundle$ResourceBundleControlProviderHolder");
+    }
+
+    private static void logging(ProcessStatics statics) {
+        statics.types(
+                "java/lang/System$Logger",
+                "java/util/logging/Logger",
+                "sun/util/logging/PlatformLogger",
+                "com/sun/jmx/remote/util/ClassLogger");
+        statics.supplied("java/util/logging/LogManager.manager");
+        statics.fields("java/util/logging/LogRecord.globalSequenceNumber", "sun/util/logging/PlatformLogger.loggers");
+        statics.classes(
+                "java/util/logging/FileHandler",
+                "java/util/logging/Level$KnownLevel",
+                "jdk/internal/logger/DefaultLoggerFinder$SharedLoggers");
+    }
+
+    private static void security(ProcessStatics statics) {
+        statics.supplied("java/security/Security.props");
+        statics.fields(
+                "com/sun/crypto/provider/SunJCE.instance",
+                "javax/crypto/JceSecurity.verificationResults",
+                "javax/crypto/JceSecurity.verifyingProviders",
+                "javax/crypto/JceSecurity.queue",
+                "javax/net/ssl/HttpsURLConnection.defaultHostnameVerifier",
+                "javax/net/ssl/HttpsURLConnection.defaultSSLSocketFactory",
                 "javax/security/auth/login/Configuration.configuration",
-                "java/util/logging/LogManager.manager",
-                "java/util/logging/Logger.global");
-        rules.callWithin(
-                "java/util/logging/LogRecord.<init>(Ljava/util/logging/Level;Ljava/lang/String;)V",
-                "java/util/concurrent/atomic/AtomicLong.getAndIncrement()J",
-                "ChanceHooks.logRecord");
-        rules.search("java/util/logging/*");
-        rules.own("java/util/Collections.r");
-        rules.renew(
-                "jdk/internal/net/http/HttpClientImpl.CLIENT_IDS",
-                "sun/net/www/http/HttpClient.kac",
-                "sun/net/www/protocol/https/HttpsClient.kac",
-                "sun/net/www/http/KeepAliveStream.queue",
-                "sun/net/www/protocol/http/AuthCacheValue.cache",
-                "java/net/URL.handlers",
-                "java/net/ProxySelector.theProxySelector");
-        rules.own(
-                "sun/net/www/http/KeepAliveStream.cleanerThread",
-                "java/net/URL.factory",
-                "java/net/URLConnection.factory",
-                "java/net/Socket.factory",
-                "java/net/ServerSocket.factory",
+                "javax/security/auth/login/LoginContext.providersCache",
+                "sun/security/jca/ProviderList.preferredPropList",
+                "sun/security/provider/X509Factory.certCache",
+                "sun/security/provider/X509Factory.crlCache",
+                "sun/security/provider/certpath/URICertStore.certStoreCache",
+                "sun/security/provider/certpath/X509CertificatePair.cache",
+                "sun/security/rsa/RSACore.blindingCache",
+                "sun/security/rsa/RSACore.lock",
+                "sun/security/ssl/TrustStoreManager.tam",
+                "sun/security/x509/AlgorithmId.aliasOidsTable");
+        statics.classes(
+                "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder",
+                "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder",
+                "javax/security/sasl/Sasl",
+                "sun/security/jca/Providers",
+                "sun/security/provider/AbstractDrbg$NonceProvider",
+                "sun/security/provider/AbstractDrbg$SeederHolder",
+                "sun/security/provider/ParameterCache",
+                "sun/security/provider/SecureRandom$SeederHolder",
+                "sun/security/ssl/SSLContextImpl$CustomizedDTLSContext",
+                "sun/security/ssl/SSLContextImpl$CustomizedSSLProtocols",
+                "sun/security/ssl/SSLContextImpl$CustomizedTLSContext",
+                "sun/security/ssl/SSLContextImpl$DefaultManagersHolder",
+                "sun/security/ssl/SSLContextImpl$DefaultSSLContextHolder",
+                "sun/security/ssl/SessionTicketExtension$SessionTicketSpec",
+                "sun/security/ssl/TrustStoreManager$TrustStoreDescriptor");
+        statics.packages("sun/security/krb5/internal/rcache");
+        statics.fields("sun/security/krb5/Config.singleton");
+    }
+
+    private static void network(ProcessStatics statics) {
+        statics.fields(
                 "java/net/Authenticator.theAuthenticator",
                 "java/net/CookieHandler.cookieHandler",
-                "java/net/ResponseCache.theResponseCache");
+                "java/net/DatagramSocket.factory",
+                "java/net/HttpURLConnection.followRedirects",
+                "java/net/ProxySelector.theProxySelector",
+                "java/net/ResponseCache.theResponseCache",
+                "java/net/ServerSocket.factory",
+                "java/net/Socket.factory",
+                "java/net/URL.factory",
+                "java/net/URL.handlers",
+                "jdk/internal/net/http/HttpClientImpl.CLIENT_IDS",
+                "sun/net/www/URLConnection.proxiedHosts",
+                "sun/net/www/protocol/http/AuthCacheImpl.caches",
+                "sun/net/www/protocol/http/AuthCacheValue.cache",
+                "sun/net/www/protocol/jar/JarFileFactory.fileCache",
+                "sun/net/www/protocol/jar/JarFileFactory.urlCache");
+        statics.classes(
+                "java/net/URLConnection",
+                "sun/net/www/http/HttpClient",
+                "sun/net/www/http/KeepAliveCache",
+                "sun/net/www/http/KeepAliveStream",
+                "sun/net/www/protocol/http/AuthenticationInfo",
+                "sun/net/www/protocol/http/HttpURLConnection",
+                "sun/net/www/protocol/http/NegotiateAuthentication");
+        statics.inheritedBy("sun/net/www/protocol/https/HttpsClient");
+        statics.packages("com/sun/net/httpserver", "sun/net/httpserver");
+    }
+
+    private static void services(ProcessStatics statics) {
+        statics.classes("java/sql/DriverManager");
+        statics.packages(
+                "com/sun/jndi",
+                "com/sun/naming",
+                "java/rmi",
+                "java/util/prefs",
+                "javax/management/monitor",
+                "javax/management/remote",
+                "javax/naming",
+                "javax/rmi",
+                "javax/sql/rowset/spi",
+                "sun/rmi");
+        statics.fields(
+                "com/sun/beans/TypeResolver.CACHE",
+                "com/sun/beans/finder/ConstructorFinder.CACHE",
+                "com/sun/beans/finder/MethodFinder.CACHE",
+                "com/sun/beans/introspect/ClassInfo.CACHE",
+                "java/beans/ThreadGroupContext.contexts",
+                "com/sun/jmx/mbeanserver/DescriptorCache.instance",
+                "com/sun/jmx/mbeanserver/Introspector$SimpleIntrospector.cache",
+                "com/sun/jmx/mbeanserver/MXBeanLookup.mbscToLookup",
+                "com/sun/jmx/remote/internal/ClientCommunicatorAdmin.threadNo",
+                "com/sun/jmx/remote/internal/ClientNotifForwarder.threadId",
+                "com/sun/jmx/remote/internal/ServerNotifForwarder.listenerCounter",
+                "javax/management/MBeanInfo.arrayGettersSafeMap",
+                "javax/management/MBeanServerInvocationHandler.mxbeanProxies",
+                "javax/management/StandardMBean.descriptors",
+                "javax/management/StandardMBean.mbeanInfoSafeMap",
+                "com/sun/org/apache/xalan/internal/xsltc/dom/AdaptiveResultTreeImpl._documentURIIndex",
+                "com/sun/org/apache/xalan/internal/xsltc/dom/SAXImpl._documentURIIndex",
+                "com/sun/org/apache/xalan/internal/xsltc/dom/SimpleResultTreeImpl._documentURIIndex",
+                "com/sun/org/apache/xerces/internal/utils/XMLSecurityManager.printedWarnings",
+                "com/sun/org/apache/xml/internal/utils/SafeThread.threadNumber",
+                "jdk/xml/internal/XMLSecurityManager.printedWarnings");
+        statics.classes(
+                "com/sun/jmx/mbeanserver/MXBeanIntrospector",
+                "com/sun/jmx/mbeanserver/StandardMBeanIntrospector",
+                "com/sun/jmx/remote/internal/ArrayNotificationBuffer");
     }
 }

@@ -3,6 +3,8 @@ package dev.ariadne.sim.hook;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 
 /** What differs from run to run of a JVM: seeds, salts, and numbers counted for all threads together. */
 public final class ChanceHooks {
@@ -14,14 +16,53 @@ public final class ChanceHooks {
         return guest == null ? 0 : guest.draw();
     }
 
-    /** In the place of {@code SecureRandom.nextBytes}. */
+    /** Fills an array with random bytes from the seed. */
     public static void nextBytes(SecureRandom random, byte[] bytes) {
+        fill(bytes);
+    }
+
+    /** Replaces a read from {@code /dev/urandom}. */
+    public static void fill(Object device, byte[] bytes) {
+        fill(bytes);
+    }
+
+    /** Replaces a read from {@code /dev/random}. */
+    public static byte[] generateSeed(Object device, int length) {
+        byte[] seed = new byte[length];
+        fill(seed);
+        return seed;
+    }
+
+    /** Replaces a write to {@code /dev/random}, which only adds to the operating system's entropy. */
+    public static void ignoreSeed(Object device, byte[] seed) {}
+
+    /** Replaces the SHA-1 digest that the JDK computes from the host's properties, files and network interfaces. */
+    public static byte[] systemEntropy() {
+        byte[] digest = new byte[20];
+        fill(digest);
+        return digest;
+    }
+
+    /** Replaces the JDK's seed generator. */
+    public static void fill(byte[] bytes) {
         Guest guest = Guest.current();
         if (guest != null) {
             for (int i = 0; i < bytes.length; i++) {
                 bytes[i] = (byte) (guest.draw() >>> 24);
             }
         }
+    }
+
+    /** Replaces a generator that took its seed from a counter of the whole JVM, as the LXM and xoshiro families do. */
+    public static RandomGenerator reseed(RandomGenerator created, RandomGeneratorFactory<?> factory) {
+        return reseed(created, factory.name(), RandomGenerator.class);
+    }
+
+    public static RandomGenerator reseed(RandomGenerator created, String algorithm, Class<?> category) {
+        Guest guest = Guest.current();
+        return guest != null && created.getClass().getName().startsWith("jdk.")
+                ? RandomGeneratorFactory.of(algorithm).create(guest.draw())
+                : created;
     }
 
     /** The seed that {@code ThreadLocalRandom} gives a thread. */

@@ -1,23 +1,127 @@
 package dev.ariadne.sim.hook;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.invoke.MethodType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.logging.Level;
 import java.util.logging.LogManager;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** What a machine finds in a static field of the JDK that it has for itself, before it writes there. */
+/** The first values of the per-process fields that a copy of their class's static initializer cannot compute. */
 final class FirstValues {
+    /** The JDK's {@code java.security} file, without any changes that the host JVM has made. */
+    private static volatile @Nullable Map<String, String> securityDefaults;
+
     private FirstValues() {}
 
-    static @Nullable Object of(String field, Guest guest) {
-        Object value = switch (field) {
-            case "java/util/logging/LogManager.manager" -> manager(guest);
-            case "java/util/logging/Logger.global" -> new Global();
-            default -> null;
-        };
-        if (value != null) {
-            guest.statics().put(field, value);
+    /** Stores the supplied values of a group. This runs before the copy of the static initializer. */
+    static void supply(Guest guest, StaticGroup group, @Nullable Object[] values) {
+        for (int i = 0; i < values.length; i++) {
+            values[i] = switch (group.className + "." + group.fields.get(i)) {
+                case "java/util/Locale.defaultLocale" -> locale(guest.properties(), "");
+                case "java/util/Locale.defaultDisplayLocale" -> locale(guest.properties(), ".display");
+                case "java/util/Locale.defaultFormatLocale" -> locale(guest.properties(), ".format");
+                case "java/util/logging/LogManager.manager" -> manager(guest);
+                case "java/security/Security.props" -> securityProperties(guest);
+                default -> null;
+            };
         }
-        return value;
+    }
+
+    /** Adds the entries that static initializers of other classes put into a group's collections. */
+    static void complete(StaticGroup group) {
+        if (group.className.equals("java/util/logging/Level$KnownLevel")) {
+            addStandardLevels(group.type());
+        }
+    }
+
+    private static void addStandardLevels(Class<?> knownLevel) {
+        Lookup trusted = (Lookup)
+                Guest.UNSAFE.getReference(Lookup.class, Guest.UNSAFE.objectFieldOffset(Lookup.class, "IMPL_LOOKUP"));
+        try {
+            for (Level level : List.of(
+                    Level.OFF,
+                    Level.SEVERE,
+                    Level.WARNING,
+                    Level.INFO,
+                    Level.CONFIG,
+                    Level.FINE,
+                    Level.FINER,
+                    Level.FINEST,
+                    Level.ALL)) {
+                trusted.findStatic(knownLevel, "add", MethodType.methodType(void.class, Level.class))
+                        .invokeExact(level);
+            }
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot register the standard log levels on JDK " + Runtime.version(), e);
+        }
+    }
+
+    private static Locale locale(Properties properties, String category) {
+        Locale locale = new Locale(
+                part(properties, "user.language", category),
+                part(properties, "user.country", category),
+                part(properties, "user.variant", category));
+        String script = part(properties, "user.script", category);
+        if (!script.isEmpty()) {
+            return new Locale.Builder().setLocale(locale).setScript(script).build();
+        }
+        return locale.equals(Locale.US) ? Locale.US : locale;
+    }
+
+    private static String part(Properties properties, String name, String category) {
+        return properties.getProperty(name + category, properties.getProperty(name, ""));
+    }
+
+    private static Properties securityProperties(Guest guest) {
+        Properties properties = new Properties();
+        String extra = guest.properties().getProperty("java.security.properties");
+        // A leading equals sign makes the file replace the defaults instead of extending them.
+        if (extra == null || !extra.startsWith("=")) {
+            securityDefaults().forEach(properties::setProperty);
+        }
+        if (extra != null) {
+            try (InputStream in = Files.newInputStream(Path.of(extra.replaceFirst("^=?(file:)?", "")))) {
+                properties.load(in);
+            } catch (IOException e) {
+                // The JDK also ignores a file that it cannot read.
+            }
+        }
+        return properties;
+    }
+
+    private static Map<String, String> securityDefaults() {
+        Map<String, String> defaults = securityDefaults;
+        if (defaults != null) {
+            return defaults;
+        }
+        Guest.beginOutside();
+        try (InputStream in =
+                Files.newInputStream(Path.of(System.getProperty("java.home"), "conf", "security", "java.security"))) {
+            Properties file = new Properties();
+            file.load(in);
+            defaults = new TreeMap<>();
+            for (String name : file.stringPropertyNames()) {
+                defaults.put(name, file.getProperty(name));
+            }
+            securityDefaults = defaults;
+            return defaults;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            Guest.endOutside();
+        }
     }
 
     private static LogManager manager(Guest guest) {
@@ -35,12 +139,6 @@ final class FirstValues {
         return new Manager();
     }
 
-    /** Made outside of its package, where the constructor may not be called. */
+    /** Gives access to the protected constructor. */
     private static final class Manager extends LogManager {}
-
-    private static final class Global extends Logger {
-        Global() {
-            super(GLOBAL_LOGGER_NAME, null);
-        }
-    }
 }

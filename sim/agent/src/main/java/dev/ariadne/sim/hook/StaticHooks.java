@@ -1,96 +1,115 @@
 package dev.ariadne.sim.hook;
 
-import java.lang.reflect.Constructor;
+import java.net.HttpURLConnection;
 import java.security.Security;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Static fields of the JDK of which every machine has its own, named by class and field. */
+/**
+ * Reads and writes the static fields of the JDK that each simulated process has its own copy of. Threads that are not simulated use the real
+ * field. The {@code int} methods also serve the smaller primitive types.
+ */
 public final class StaticHooks {
     private StaticHooks() {}
 
-    /** After such a field was read: what the machine has there. */
+    public static @Nullable Object get(@Nullable Object real, int slot) {
+        Guest guest = Guest.current();
+        return guest == null ? real : StaticValues.of(guest, slot).references[StaticGroup.index(slot)];
+    }
+
+    public static long get(long real, int slot) {
+        Guest guest = Guest.current();
+        return guest == null ? real : StaticValues.of(guest, slot).primitives[StaticGroup.index(slot)];
+    }
+
+    public static int get(int real, int slot) {
+        return (int) get((long) real, slot);
+    }
+
+    public static float get(float real, int slot) {
+        return Float.intBitsToFloat(get(Float.floatToRawIntBits(real), slot));
+    }
+
+    public static double get(double real, int slot) {
+        return Double.longBitsToDouble(get(Double.doubleToRawLongBits(real), slot));
+    }
+
+    public static void put(@Nullable Object value, int slot) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            StaticGroup.of(slot).putReal(StaticGroup.index(slot), value);
+        } else {
+            StaticValues.of(guest, slot).references[StaticGroup.index(slot)] = value;
+        }
+    }
+
+    public static void put(long value, int slot) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            StaticGroup.of(slot).putReal(StaticGroup.index(slot), value);
+        } else {
+            StaticValues.of(guest, slot).primitives[StaticGroup.index(slot)] = value;
+        }
+    }
+
+    public static void put(int value, int slot) {
+        put((long) value, slot);
+    }
+
+    public static void put(float value, int slot) {
+        put(Float.floatToRawIntBits(value), slot);
+    }
+
+    public static void put(double value, int slot) {
+        put(Double.doubleToRawLongBits(value), slot);
+    }
+
+    /** Returns the process's value of a per-process field, written {@code java/net/URL.factory}, or else the real value. */
     public static @Nullable Object read(@Nullable Object real, String field) {
-        Guest guest = Guest.current();
-        if (guest == null) {
-            return real;
-        }
-        Map<String, @Nullable Object> own = guest.statics();
-        return own.containsKey(field) ? own.get(field) : FirstValues.of(field, guest);
+        int slot = StaticGroup.slot(field);
+        return slot < 0 ? real : get(real, slot);
     }
 
-    /** The same where the JDK has an object from the beginning: the machine then has a new one of the same class. */
+    /** Does the same as {@link #read}. */
     public static @Nullable Object readNew(@Nullable Object real, String field) {
-        Guest guest = Guest.current();
-        if (guest == null) {
-            return real;
-        }
-        if (real != null && !guest.statics().containsKey(field)) {
-            guest.statics().put(field, make(guest, real.getClass()));
-        }
-        return guest.statics().get(field);
+        return read(real, field);
     }
 
-    private static Object make(Guest guest, Class<?> type) {
-        guest.inside = true;
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot give a machine a " + type + " of its own", e);
-        } finally {
-            guest.inside = false;
-        }
-    }
-
-    /** Before such a field is written: keeps the value for the machine, and gives what the field has to have. */
+    /** Sets the process's value of a per-process field, and returns the value that the real field must have. */
     public static @Nullable Object write(@Nullable Object value, @Nullable Object real, String field) {
-        Guest guest = Guest.current();
-        if (guest == null) {
+        int slot = StaticGroup.slot(field);
+        if (slot < 0 || !Guest.isHere()) {
             return value;
         }
-        guest.statics().put(field, value);
+        put(value, slot);
         return real;
     }
 
-    // Those that are no objects, or of which a machine changes a part.
-
-    private static final String SECURITY = "java/security/Security.";
-    private static final String REDIRECTS = "java/net/HttpURLConnection.followRedirects";
-
+    /** @deprecated call {@link HttpURLConnection#getFollowRedirects}, which is per-process */
+    @Deprecated
     public static boolean followRedirects(boolean real) {
-        Guest guest = Guest.current();
-        return guest == null ? real : !Boolean.FALSE.equals(guest.statics().get(REDIRECTS));
+        return Guest.isHere() ? HttpURLConnection.getFollowRedirects() : real;
     }
 
+    /** @deprecated call {@link HttpURLConnection#setFollowRedirects}, which is per-process */
+    @Deprecated
     public static void setFollowRedirects(boolean follows) {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.statics().put(REDIRECTS, follows);
+        if (Guest.isHere()) {
+            HttpURLConnection.setFollowRedirects(follows);
         }
     }
 
-    /** A property of {@code java.security.Security}: what the program has set, or else what the JDK has. */
+    /** @deprecated call {@link Security#getProperty}, which is per-process */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static @Nullable String getProperty(String name) {
-        Guest guest = Objects.requireNonNull(Guest.current());
-        Object own = guest.statics().get(SECURITY + name);
-        if (own != null) {
-            return (String) own;
-        }
-        guest.inside = true;
-        try {
-            return Security.getProperty(name);
-        } finally {
-            guest.inside = false;
-        }
+        return Security.getProperty(name);
     }
 
+    /** @deprecated call {@link Security#setProperty}, which is per-process */
+    @Deprecated
     public static void setProperty(String name, String value) {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.statics().put(SECURITY + name, value);
+        if (Guest.isHere()) {
+            Security.setProperty(name, value);
         }
     }
 }

@@ -1,0 +1,37 @@
+package dev.ariadne.sim.hook;
+
+import java.security.NoSuchAlgorithmException;
+import java.util.Map;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each process its own default {@link SSLContext}, and with it its own caches of TLS sessions. */
+public final class SecurityHooks {
+    private static final String KEY = "javax/net/ssl/SSLContext.defaultContext";
+
+    private SecurityHooks() {}
+
+    /** The result is an {@link SSLContext}; rules show hooks only the types of {@code java.*}. */
+    public static Object getDefault() throws NoSuchAlgorithmException {
+        Object context = statics().get(KEY);
+        if (context != null) {
+            return context;
+        }
+        SSLContext created = SSLContext.getInstance("Default");
+        Object earlier = statics().putIfAbsent(KEY, created);
+        return earlier == null ? created : earlier;
+    }
+
+    public static void setDefault(Object context) {
+        statics().put(KEY, Objects.requireNonNull(context));
+    }
+
+    public static boolean logsEvents() {
+        return false;
+    }
+
+    private static Map<String, @Nullable Object> statics() {
+        return Objects.requireNonNull(Guest.current()).statics();
+    }
+}

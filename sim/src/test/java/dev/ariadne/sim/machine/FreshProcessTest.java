@@ -1,0 +1,92 @@
+package dev.ariadne.sim.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.world.Trace;
+import java.security.SecureRandom;
+import java.security.Security;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import programs.StaticStateCases;
+
+/** Checks that the JDK's static state does not pass between processes, or between a process and the host. */
+class FreshProcessTest {
+    @Test
+    void each_process_starts_with_the_settings_of_a_new_jvm() throws Exception {
+        SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
+        seeded.setSeed(1);
+        List<String> expected = List.of(
+                "locale: en_US",
+                "login timeout: 0",
+                "log writer: null",
+                "provider added: true",
+                "provider entry: null",
+                "security property: null",
+                "session cache: 20480",
+                "caches: true",
+                "redirects: true",
+                "filter: null",
+                "bean path: [sun.beans.infos]",
+                "levels: WARNING 850",
+                "new level: NOTICE",
+                "global level: null",
+                "bundles: 1",
+                "timer: Timer-0",
+                "seeded: " + seeded.nextLong(),
+                "done");
+        assertThat(run("settings", Map.of())).isEqualTo(expected);
+        assertThat(run("settings", Map.of())).isEqualTo(expected);
+    }
+
+    @Test
+    void the_host_and_a_process_do_not_see_each_others_settings() {
+        run("random", Map.of()); // installs the agent, so that the host's write below is a rewritten one
+        DriverManager.setLoginTimeout(3);
+        try {
+            assertThat(run("settings", Map.of())).contains("login timeout: 0");
+            assertThat(DriverManager.getLoginTimeout()).isEqualTo(3);
+            assertThat(Security.getProvider("extra")).isNull();
+            assertThat(Security.getProvider("SUN").get("extra")).isNull();
+        } finally {
+            DriverManager.setLoginTimeout(0);
+        }
+    }
+
+    @Test
+    void first_values_follow_the_properties_of_the_machine() {
+        assertThat(run("settings", Map.of("user.language", "de", "user.country", "CH")))
+                .contains("locale: de_CH");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"random", "services"})
+    void a_seed_prints_the_same_in_its_first_and_second_run(String cases) {
+        List<String> first = run(cases, Map.of());
+        assertThat(first).contains("done").noneMatch(line -> line.contains("Exception"));
+        assertThat(run(cases, Map.of())).isEqualTo(first);
+    }
+
+    private static List<String> run(String cases, Map<String, String> properties) {
+        List<String> lines = new ArrayList<>();
+        Sim played = Sim.play(
+                sim -> {
+                    Machine machine = sim.machine("box").onPrint(lines::add);
+                    properties.forEach(machine::property);
+                    machine.main(StaticStateCases.class.getName(), cases);
+                    sim.runUntil(() -> lines.contains("done"), Duration.ofSeconds(30));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(played.violation()).as("%s", lines).isNull();
+        return lines;
+    }
+}
