@@ -3,8 +3,10 @@ package dev.ariadne.sim.machine;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.CommonPoolHooks;
 import dev.ariadne.sim.hook.FileCalls;
+import dev.ariadne.sim.hook.GarbageHooks;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.hook.SignalHooks;
 import dev.ariadne.sim.hook.ThreadGroupHooks;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
@@ -155,6 +157,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (!isOver) {
             isOver = true;
             threads.end();
+            GarbageHooks.processEnded(statics);
             machine.keep(failures.unreported());
             files.writeBackMappings(host.disk());
             body.giveBack(space);
@@ -184,7 +187,13 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public boolean stop() {
-        exit(143, true);
+        Thread handler = exit == null ? SignalHooks.terminationHandler(statics, group) : null;
+        if (handler != null) {
+            handler.setContextClassLoader(space);
+            threads.start(handler);
+        } else if (!SignalHooks.ignoresTermination(statics)) {
+            exit(143, true);
+        }
         return true;
     }
 

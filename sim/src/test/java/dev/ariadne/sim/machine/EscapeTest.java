@@ -2,7 +2,6 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Trace;
@@ -18,18 +17,17 @@ class EscapeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"process", "runtime"})
-    void a_child_process_ends_the_run_with_the_call(String way) {
-        Violation violation = play(way).violation();
-        assertThat(violation).isNotNull();
-        assertThat(violation.detail())
-                .contains("host calls java.lang.")
-                .contains("java.lang.ProcessBuilder.start for [true]) at programs.Escape.main");
+    void starting_a_command_fails_as_for_a_missing_program(String way) {
+        assertThat(play(way).violation()).isNull();
+        assertThat(story)
+                .anyMatch(line -> line.contains("IOException: Cannot run program \"true\""))
+                .anyMatch(line -> line.endsWith("machines have no other programs: true"));
     }
 
     @Test
-    void there_are_no_native_libraries() {
+    void an_unknown_native_library_is_not_loaded() {
         play("library");
-        assertThat(story).anyMatch(line -> line.contains("no native library runs on a simulated machine: anything"));
+        assertThat(story).anyMatch(line -> line.contains("native library anything is not loaded on a simulated machine"));
     }
 
     @Test

@@ -1,13 +1,14 @@
 package dev.ariadne.sim.agent;
 
+import java.util.List;
+
 /** The rules for what a process is to its operating system. */
 final class ProcessRules {
     private ProcessRules() {}
 
     static void add(Rules rules) {
-        rules.answer("java/lang/ProcessBuilder.start()Ljava/lang/Process;", "ProcessHooks.start");
-        rules.answer("java/lang/Runtime.load0(Ljava/lang/Class;Ljava/lang/String;)V", "ProcessHooks.load");
-        rules.answer("java/lang/Runtime.loadLibrary0(Ljava/lang/Class;Ljava/lang/String;)V", "ProcessHooks.load");
+        operatingSystem(rules);
+        nativeCode(rules);
         rules.answer("java/lang/ProcessHandleImpl.pid()J", "ProcessHooks.pid");
         rules.call("java/lang/Runtime.availableProcessors()I", "MachineHooks.availableProcessors");
         rules.answer("java/lang/Runtime.exit(I)V", "MachineHooks.exit");
@@ -22,5 +23,49 @@ final class ProcessRules {
         rules.answer("java/lang/System.getenv(Ljava/lang/String;)Ljava/lang/String;", "MachineHooks.getenv");
         rules.answer("java/lang/System.setOut(Ljava/io/PrintStream;)V", "MachineHooks.setOut");
         rules.answer("java/lang/System.setErr(Ljava/io/PrintStream;)V", "MachineHooks.setErr");
+    }
+
+    private static void operatingSystem(Rules rules) {
+        rules.answer(
+                "java/lang/ProcessImpl.start([Ljava/lang/String;Ljava/util/Map;Ljava/lang/String;"
+                        + "[Ljava/lang/ProcessBuilder$Redirect;Z)Ljava/lang/Process;",
+                "ProcessHooks.start");
+        rules.answer("java/lang/ProcessEnvironment.environment()Ljava/util/Map;", "ProcessHooks.environment");
+        rules.answer("java/lang/ProcessHandle.current()Ljava/lang/ProcessHandle;", "ProcessHooks.current");
+        rules.answer("java/lang/ProcessHandle.of(J)Ljava/util/Optional;", "ProcessHooks.of");
+        rules.answer("java/lang/ProcessHandle.allProcesses()Ljava/util/stream/Stream;", "ProcessHooks.allProcesses");
+        String signal = "jdk/internal/misc/Signal";
+        String handler = "L" + signal + "$Handler;";
+        rules.answer(signal + ".handle(L" + signal + ";" + handler + ")" + handler, "SignalHooks.handle");
+        rules.answer(signal + ".raise(L" + signal + ";)V", "SignalHooks.raise");
+    }
+
+    private static void nativeCode(Rules rules) {
+        String classAndName = "(Ljava/lang/Class;Ljava/lang/String;";
+        rules.answer("java/lang/Runtime.load0" + classAndName + ")V", "ProcessHooks.load");
+        rules.answer("java/lang/Runtime.loadLibrary0" + classAndName + ")V", "ProcessHooks.loadLibrary");
+        // The JVM binds a native method once, for whichever process calls it first.
+        rules.outside(
+                "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/String;)J",
+                "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;Ljava/lang/String;)J");
+        if (Runtime.version().feature() < 21) {
+            return;
+        }
+        for (String more : List.of("", "Ljava/lang/Class;", "Ljava/lang/Class;Z")) {
+            rules.answer(
+                    "java/lang/Module.ensureNativeAccess" + classAndName + more + ")V",
+                    "ForeignHooks.isSimulated",
+                    "ForeignHooks.allow");
+        }
+        rules.returns(
+                "jdk/internal/loader/RawNativeLibraries$RawNativeLibraryImpl.find(Ljava/lang/String;)J",
+                "ForeignHooks.found");
+        rules.returns(
+                "jdk/internal/loader/NativeLibraries$NativeLibraryImpl.find(Ljava/lang/String;)J", "ForeignHooks.found");
+        rules.search("jdk/internal/foreign/abi/AbstractLinker");
+        String downcall = "jdk/internal/foreign/abi/AbstractLinker.downcallHandle0(Ljava/lang/foreign/FunctionDescriptor;"
+                + "[Ljava/lang/foreign/Linker$Option;)Ljava/lang/invoke/MethodHandle;";
+        rules.outside(downcall); // it fills a cache of the JVM
+        rules.result(downcall, "ForeignHooks.guarded");
     }
 }

@@ -1,6 +1,14 @@
 package dev.ariadne.sim.hook;
 
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The operating system's view of a process: its number, its children and its native libraries. */
 @SuppressWarnings("DoNotCallSuggester") // the JDK calls them
@@ -13,16 +21,50 @@ public final class ProcessHooks {
         return Objects.requireNonNull(Guest.current(), "no simulated thread");
     }
 
+    /** Fails as for a missing program. */
     public static Process start(ProcessBuilder builder) {
-        throw guest().refuse("java.lang.ProcessBuilder.start for " + builder.command());
+        throw Privileged.rethrow(missingProgram(builder.command()));
     }
 
-    /**
-     * Native code would reach past the simulation, so there is none. Programs know machines that lack a library, and often have something
-     * else in its place.
-     */
-    public static void load(Runtime runtime, Class<?> from, String library) {
-        throw new UnsatisfiedLinkError("no native library runs on a simulated machine: " + library);
+    /** Replaces the JDK method through which all commands start. Libraries probe with commands and fall back if they are missing. */
+    public static Process start(
+            String[] command,
+            @Nullable Map<String, String> environment,
+            @Nullable String directory,
+            ProcessBuilder.Redirect @Nullable [] redirects,
+            boolean mergesErrors)
+            throws IOException {
+        throw missingProgram(Arrays.asList(command));
+    }
+
+    private static IOException missingProgram(List<String> command) {
+        guest().note("command", "not started, because machines have no other programs: " + String.join(" ", command));
+        return new IOException("error=2, No such file or directory");
+    }
+
+    /** Returns the initial environment of a {@link ProcessBuilder}. */
+    public static Map<String, String> environment() {
+        return new HashMap<>(guest().environment());
+    }
+
+    public static void load(Runtime runtime, Class<?> from, String file) {
+        NativeLibraries.load(guest(), from, file);
+    }
+
+    public static void loadLibrary(Runtime runtime, Class<?> from, String name) {
+        NativeLibraries.loadByName(guest(), from, name);
+    }
+
+    public static ProcessHandle current() {
+        return new CurrentProcess(guest());
+    }
+
+    public static Optional<ProcessHandle> of(long pid) {
+        return pid == guest().processId() ? Optional.of(current()) : Optional.empty();
+    }
+
+    public static Stream<ProcessHandle> allProcesses() {
+        return Stream.of(current());
     }
 
     public static long pid(Object handle) {
