@@ -34,6 +34,7 @@ final class ProcessRules {
         rules.answer("java/lang/ProcessHandle.current()Ljava/lang/ProcessHandle;", "ProcessHooks.current");
         rules.answer("java/lang/ProcessHandle.of(J)Ljava/util/Optional;", "ProcessHooks.of");
         rules.answer("java/lang/ProcessHandle.allProcesses()Ljava/util/stream/Stream;", "ProcessHooks.allProcesses");
+        rules.answer("java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V", "ProcessHooks.setSecurityManager");
         String signal = "jdk/internal/misc/Signal";
         String handler = "L" + signal + "$Handler;";
         rules.answer(signal + ".handle(L" + signal + ";" + handler + ")" + handler, "SignalHooks.handle");

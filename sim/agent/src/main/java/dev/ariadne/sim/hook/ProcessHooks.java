@@ -55,6 +55,17 @@ public final class ProcessHooks {
         NativeLibraries.loadByName(guest(), from, name);
     }
 
+    /** A security manager would apply to the whole JVM, including other machines and the simulator. */
+    @SuppressWarnings("removal")
+    public static void setSecurityManager(@Nullable SecurityManager manager) {
+        if (Runtime.version().feature() > 17) {
+            throw new UnsupportedOperationException("Setting a Security Manager is not supported");
+        }
+        if (manager != null) {
+            throw guest().refuse("java.lang.System.setSecurityManager", "Run the program without a security manager.");
+        }
+    }
+
     public static ProcessHandle current() {
         return new CurrentProcess(guest());
     }
