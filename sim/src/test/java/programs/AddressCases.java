@@ -90,7 +90,9 @@ public final class AddressCases {
             client.write(ByteBuffer.wrap(new byte[] {1}));
             client.socket().sendUrgentData(2);
             client.write(ByteBuffer.wrap(new byte[] {3}));
-            tell("urgent byte skipped", () -> Arrays.toString(accepted.getInputStream().readNBytes(2)));
+            tell(
+                    "urgent byte skipped",
+                    () -> Arrays.toString(accepted.getInputStream().readNBytes(2)));
             accepted.setOOBInline(true);
             client.socket().sendUrgentData(4);
             tell("urgent byte inline", () -> accepted.getInputStream().read());
@@ -119,7 +121,8 @@ public final class AddressCases {
         Path directory = Files.createTempDirectory("unix");
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(directory.resolve("s"));
         tell("no socket file", () -> SocketChannel.open(address));
-        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
+        try (ServerSocketChannel server =
+                        ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
                 SocketChannel client = SocketChannel.open(address)) {
             tell("local path", () -> address.equals(server.getLocalAddress()));
             tell("unnamed client", () -> UnixDomainSocketAddress.of("").equals(client.getLocalAddress()));

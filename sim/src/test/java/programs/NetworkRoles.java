@@ -29,7 +29,8 @@ public final class NetworkRoles {
             case "send" -> send(arguments[1]);
             case "answer-and-reset" -> answerAndReset(arguments[1]);
             case "request" -> request();
-            case "ping" -> tell("reachable", () -> InetAddress.getByName("server").isReachable(2_000));
+            case "ping" ->
+                tell("reachable", () -> InetAddress.getByName("server").isReachable(2_000));
             case "resolve" -> resolve();
             default -> throw new IllegalArgumentException(arguments[0]);
         }
@@ -89,7 +90,10 @@ public final class NetworkRoles {
                 "java.naming.provider.url", "dns://127.0.0.53")));
         tell("address", () -> dns.getAttributes("server", new String[] {"A"}).get("A"));
         tell("IPv6", () -> dns.getAttributes("server", new String[] {"AAAA"}).size());
-        tell("name", () -> dns.getAttributes("1.0.0.10.in-addr.arpa", new String[] {"PTR"}).get("PTR"));
+        tell(
+                "name",
+                () -> dns.getAttributes("1.0.0.10.in-addr.arpa", new String[] {"PTR"})
+                        .get("PTR"));
         try {
             dns.getAttributes("missing", new String[] {"A"});
         } catch (NamingException e) {

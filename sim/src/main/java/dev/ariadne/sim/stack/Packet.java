@@ -136,7 +136,11 @@ final class Packet {
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + extraBytes + data.length);
         out.putInt(0).put((byte) (isExtended ? kind | EXTENDED : kind));
         out.putShort((short) fromPort).putShort((short) toPort);
-        out.putLong(position).putLong(acknowledged).putInt(window).putLong(sentAt).putLong(echo);
+        out.putLong(position)
+                .putLong(acknowledged)
+                .putInt(window)
+                .putLong(sentAt)
+                .putLong(echo);
         if (isExtended) {
             out.put((byte) (kind >> 8));
         }

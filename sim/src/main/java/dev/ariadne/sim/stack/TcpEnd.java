@@ -244,7 +244,8 @@ final class TcpEnd {
 
     private void onAnswer(Packet p) {
         if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged)) {
-            stack.respond(localEndpoint, remoteEndpoint, p); // the peer still has an earlier connection between these ports
+            stack.respond(
+                    localEndpoint, remoteEndpoint, p); // the peer still has an earlier connection between these ports
         } else if (p.is(Packet.SYN)) {
             input.open(p);
             if (p.is(Packet.ACK)) {

@@ -40,7 +40,8 @@ public final class UdpSocket {
     /** Returns the bound address and port. While the socket is connected, the source address replaces a wildcard. */
     public Endpoint localEndpoint() {
         IpAddress bound = binding.address;
-        return new Endpoint(peer != null && bound.isWildcard() ? stack.source(bound, peer.address()) : bound, binding.port);
+        return new Endpoint(
+                peer != null && bound.isWildcard() ? stack.source(bound, peer.address()) : bound, binding.port);
     }
 
     /** Accepts datagrams only from the given peer, and reports when its port is unreachable. Null disconnects the socket. */

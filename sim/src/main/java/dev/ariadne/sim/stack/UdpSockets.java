@@ -47,7 +47,8 @@ final class UdpSockets {
             }
             isBound = true;
             isBoundExactly |= !address.isWildcard();
-            if (socket.acceptsPeer(from) && (best.isEmpty() || socket.rank() >= best.get(0).rank())) {
+            if (socket.acceptsPeer(from)
+                    && (best.isEmpty() || socket.rank() >= best.get(0).rank())) {
                 if (!best.isEmpty() && socket.rank() > best.get(0).rank()) {
                     best.clear();
                 }

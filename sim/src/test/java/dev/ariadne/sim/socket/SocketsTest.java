@@ -24,7 +24,14 @@ import programs.WaysOut;
 
 class SocketsTest {
     @ParameterizedTest
-    @ValueSource(classes = {SocketCases.class, ChannelCases.class, DatagramCases.class, AsynchronousCases.class, AddressCases.class})
+    @ValueSource(
+            classes = {
+                SocketCases.class,
+                ChannelCases.class,
+                DatagramCases.class,
+                AsynchronousCases.class,
+                AddressCases.class
+            })
     void a_program_finds_what_it_finds_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
             sim.machine("one").main(program.getName());

@@ -206,7 +206,8 @@ final class NetRules {
                     type + ".isReachable(L" + address + ";ILjava/net/NetworkInterface;I)Z", "NetHooks.isReachable");
         }
         for (String method : new String[] {"nameservers", "searchlist"}) {
-            rules.answer("sun/net/dns/ResolverConfigurationImpl." + method + "()Ljava/util/List;", "NetHooks." + method);
+            rules.answer(
+                    "sun/net/dns/ResolverConfigurationImpl." + method + "()Ljava/util/List;", "NetHooks." + method);
         }
         rules.refuse("java/net/AbstractPlainSocketImpl.socketCreate(ZZ)V");
         rules.refuse("java/net/AbstractPlainDatagramSocketImpl.datagramSocketCreate()V");

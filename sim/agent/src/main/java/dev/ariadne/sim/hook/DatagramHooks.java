@@ -69,8 +69,7 @@ public final class DatagramHooks {
 
     private static InetSocketAddress address(long at) throws IOException {
         byte[] bytes = Memory.read(at, 8);
-        byte[] host =
-                Guest.UNSAFE.getShort(at) == INET ? Memory.read(at + ADDRESS, 4) : Memory.read(at + ADDRESS6, 16);
+        byte[] host = Guest.UNSAFE.getShort(at) == INET ? Memory.read(at + ADDRESS, 4) : Memory.read(at + ADDRESS6, 16);
         int port = (bytes[PORT] & 0xff) << 8 | (bytes[PORT + 1] & 0xff);
         return new InetSocketAddress(InetAddress.getByAddress(host), port);
     }

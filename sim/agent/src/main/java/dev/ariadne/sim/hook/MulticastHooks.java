@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Multicast groups and interfaces. The JDK identifies an interface by its address for IPv4 and by its index for IPv6. */
 public final class MulticastHooks {
     private static final String NET = "sun.nio.ch.Net";
-    private static final MethodHandle SET_4 = Native.of(NET, "setInterface4", void.class, FileDescriptor.class, int.class);
-    private static final MethodHandle SET_6 = Native.of(NET, "setInterface6", void.class, FileDescriptor.class, int.class);
+    private static final MethodHandle SET_4 =
+            Native.of(NET, "setInterface4", void.class, FileDescriptor.class, int.class);
+    private static final MethodHandle SET_6 =
+            Native.of(NET, "setInterface6", void.class, FileDescriptor.class, int.class);
     private static final MethodHandle GET_4 = Native.of(NET, "getInterface4", int.class, FileDescriptor.class);
     private static final MethodHandle GET_6 = Native.of(NET, "getInterface6", int.class, FileDescriptor.class);
 
@@ -36,21 +38,25 @@ public final class MulticastHooks {
         change(socket, GroupChange.UNBLOCK, ipv4(group), index(over), source == 0 ? null : ipv4(source));
     }
 
-    public static int join6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source) throws IOException {
+    public static int join6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source)
+            throws IOException {
         change(socket, GroupChange.JOIN, InetAddress.getByAddress(group), index, ipv6(source));
         return 0;
     }
 
-    public static void drop6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source) throws IOException {
+    public static void drop6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source)
+            throws IOException {
         change(socket, GroupChange.LEAVE, InetAddress.getByAddress(group), index, ipv6(source));
     }
 
-    public static int block6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source) throws IOException {
+    public static int block6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source)
+            throws IOException {
         change(socket, GroupChange.BLOCK, InetAddress.getByAddress(group), index, ipv6(source));
         return 0;
     }
 
-    public static void unblock6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source) throws IOException {
+    public static void unblock6(FileDescriptor socket, byte[] group, int index, byte @Nullable [] source)
+            throws IOException {
         change(socket, GroupChange.UNBLOCK, InetAddress.getByAddress(group), index, ipv6(source));
     }
 
@@ -94,7 +100,8 @@ public final class MulticastHooks {
         if (index == 0) {
             return 0;
         }
-        InetAddress address = index == NetCalls.LOOPBACK_INDEX ? NetHooks.getLoopbackAddress() : NetHooks.getLocalHost();
+        InetAddress address =
+                index == NetCalls.LOOPBACK_INDEX ? NetHooks.getLoopbackAddress() : NetHooks.getLocalHost();
         return ByteBuffer.wrap(address.getAddress()).getInt();
     }
 
