@@ -35,6 +35,9 @@ final class OuterRegistry {
     static boolean removeCallbacks(ExtensionContext context) {
         try {
             Object invoker = context.getExecutableInvoker();
+            if (field(invoker, "extensionContext").get(invoker) != context) {
+                return false; // JUnit 5.10 exposes only the parent's registry, which other tests use too
+            }
             Object registry = field(invoker, "extensionRegistry").get(invoker);
             Method register = registry.getClass().getMethod("registerSyntheticExtension", Extension.class, Object.class);
             List<?> all = (List<?>)
@@ -49,7 +52,7 @@ final class OuterRegistry {
             // Replace the list, since JUnit may be iterating over it.
             field(registry, "registeredExtensions").set(registry, new ArrayList<>());
             for (Field field : registry.getClass().getDeclaredFields()) {
-                if (field.getName().equals("parent")) { // JUnit 5.10
+                if (field.getName().equals("parent")) {
                     field(registry, "parent").set(registry, null);
                 } else if (field.getName().equals("lateInitExtensions")) {
                     ((Map<?, ?>) field(registry, "lateInitExtensions").get(registry)).clear();
