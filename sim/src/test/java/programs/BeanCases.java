@@ -26,10 +26,14 @@ public final class BeanCases {
         tell("machine", () -> system.getAvailableProcessors() + " " + (system.getTotalMemorySize() >> 30));
         var heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
         Runtime runtime = Runtime.getRuntime();
-        tell("heap", () -> (heap.getMax() >> 30) + " " + (heap.getUsed() == runtime.totalMemory() - runtime.freeMemory()));
-        tell("option", () -> ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .getVMOption("UseCompressedOops")
-                .getValue());
+        tell(
+                "heap",
+                () -> (heap.getMax() >> 30) + " " + (heap.getUsed() == runtime.totalMemory() - runtime.freeMemory()));
+        tell(
+                "option",
+                () -> ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                        .getVMOption("UseCompressedOops")
+                        .getValue());
         tell("servers", () -> MBeanServerFactory.findMBeanServer(null).size());
         tell("recorder", FlightRecorder::isAvailable);
         tell("blocked", BeanCases::blocked);

@@ -50,7 +50,10 @@ public final class GarbageCases {
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
         List<Reference<?>> all = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            all.add(i % 2 == 0 ? new WeakReference<>(new Object(), queue) : new PhantomReference<>(new Object(), queue));
+            all.add(
+                    i % 2 == 0
+                            ? new WeakReference<>(new Object(), queue)
+                            : new PhantomReference<>(new Object(), queue));
         }
         all.get(2).clear();
         System.gc();
@@ -71,7 +74,9 @@ public final class GarbageCases {
     private static String cleaner() throws InterruptedException {
         String[] thread = {"none"};
         Cleaner.create()
-                .register(new Object(), () -> thread[0] = Thread.currentThread().getName().replaceAll("\\d", ""));
+                .register(
+                        new Object(),
+                        () -> thread[0] = Thread.currentThread().getName().replaceAll("\\d", ""));
         System.gc();
         Thread.sleep(10);
         return thread[0];

@@ -202,7 +202,8 @@ public final class GarbageHooks {
     private static boolean actsOnSimulation(Class<?> action) {
         return switch (action.getPackageName()) {
             case "java.util", "java.util.concurrent", "jdk.internal.net.http", "com.sun.jndi.dns" -> true;
-            default -> action.getClassLoader() != null && action.getClassLoader() != ClassLoader.getPlatformClassLoader();
+            default ->
+                action.getClassLoader() != null && action.getClassLoader() != ClassLoader.getPlatformClassLoader();
         };
     }
 

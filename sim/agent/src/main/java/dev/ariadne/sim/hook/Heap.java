@@ -161,7 +161,8 @@ final class Heap {
         guest.inside = true;
         try {
             if (!RealCollector.keepLocals()) {
-                guest.warn("on this JVM, compilation can change when a weak reference is cleared, so a seed may not repeat");
+                guest.warn(
+                        "on this JVM, compilation can change when a weak reference is cleared, so a seed may not repeat");
             }
             RealCollector.awaitEndedThreads(guest);
             pins.beginCollection(clearsSoft);

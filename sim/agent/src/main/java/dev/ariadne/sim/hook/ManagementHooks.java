@@ -64,7 +64,8 @@ public final class ManagementHooks {
             }
         }
         if (found.isEmpty()) {
-            throw new IllegalArgumentException(type.getName() + " is not a platform management interface of this machine");
+            throw new IllegalArgumentException(
+                    type.getName() + " is not a platform management interface of this machine");
         }
         return found;
     }
@@ -116,7 +117,8 @@ public final class ManagementHooks {
         Guest.beginOutside();
         try {
             Class<?> table = Reflect.type("com.sun.jmx.mbeanserver.MXBeanLookup");
-            platform.names = Reflect.call(Reflect.method(table, "lookupFor", MBeanServerConnection.class), null, server);
+            platform.names =
+                    Reflect.call(Reflect.method(table, "lookupFor", MBeanServerConnection.class), null, server);
             Method add = Reflect.method(table, "addReference", ObjectName.class, Object.class);
             for (PlatformBean bean : platform.beans) {
                 Reflect.call(add, platform.names, bean.getObjectName(), bean);

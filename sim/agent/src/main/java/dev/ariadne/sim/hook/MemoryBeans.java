@@ -60,16 +60,44 @@ public final class MemoryBeans {
 
         @Override
         public MBeanNotificationInfo[] getNotificationInfo() {
-            String[] types = {MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED, MemoryNotificationInfo.MEMORY_COLLECTION_THRESHOLD_EXCEEDED};
-            return new MBeanNotificationInfo[] {new MBeanNotificationInfo(types, Notification.class.getName(), "Memory Notification")};
+            String[] types = {
+                MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED,
+                MemoryNotificationInfo.MEMORY_COLLECTION_THRESHOLD_EXCEEDED
+            };
+            return new MBeanNotificationInfo[] {
+                new MBeanNotificationInfo(types, Notification.class.getName(), "Memory Notification")
+            };
         }
 
-        @Override public int getObjectPendingFinalizationCount() { return heap.finalizers.pending(); }
-        @Override public MemoryUsage getHeapMemoryUsage() { return new MemoryUsage(Heap.MAX_BYTES, heap.usedBytes(), Heap.MAX_BYTES, Heap.MAX_BYTES); }
-        @Override public MemoryUsage getNonHeapMemoryUsage() { return new MemoryUsage(0, 2 * NON_HEAP_BYTES, 2 * NON_HEAP_BYTES, -1); }
-        @Override public boolean isVerbose() { return isVerbose; }
-        @Override public void setVerbose(boolean value) { isVerbose = value; }
-        @Override public void gc() { GarbageHooks.gc(Runtime.getRuntime()); }
+        @Override
+        public int getObjectPendingFinalizationCount() {
+            return heap.finalizers.pending();
+        }
+
+        @Override
+        public MemoryUsage getHeapMemoryUsage() {
+            return new MemoryUsage(Heap.MAX_BYTES, heap.usedBytes(), Heap.MAX_BYTES, Heap.MAX_BYTES);
+        }
+
+        @Override
+        public MemoryUsage getNonHeapMemoryUsage() {
+            return new MemoryUsage(0, 2 * NON_HEAP_BYTES, 2 * NON_HEAP_BYTES, -1);
+        }
+
+        @Override
+        public boolean isVerbose() {
+            return isVerbose;
+        }
+
+        @Override
+        public void setVerbose(boolean value) {
+            isVerbose = value;
+        }
+
+        @Override
+        public void gc() {
+            GarbageHooks.gc(Runtime.getRuntime());
+        }
     }
 
     /** A memory pool. */
@@ -110,10 +138,25 @@ public final class MemoryBeans {
             return value;
         }
 
-        @Override public String getName() { return name; }
-        @Override public MemoryType getType() { return name.startsWith("G1") ? MemoryType.HEAP : MemoryType.NON_HEAP; }
-        @Override public MemoryUsage getUsage() { return usage(heap.edenBytes); }
-        @Override public MemoryUsage getPeakUsage() { return usage(heap.peakEdenBytes); }
+        @Override
+        public String getName() {
+            return name;
+        }
+
+        @Override
+        public MemoryType getType() {
+            return name.startsWith("G1") ? MemoryType.HEAP : MemoryType.NON_HEAP;
+        }
+
+        @Override
+        public MemoryUsage getUsage() {
+            return usage(heap.edenBytes);
+        }
+
+        @Override
+        public MemoryUsage getPeakUsage() {
+            return usage(heap.peakEdenBytes);
+        }
 
         @Override
         public void resetPeakUsage() {
@@ -122,7 +165,10 @@ public final class MemoryBeans {
             }
         }
 
-        @Override public boolean isValid() { return true; }
+        @Override
+        public boolean isValid() {
+            return true;
+        }
 
         @Override
         public String[] getMemoryManagerNames() {
@@ -133,17 +179,60 @@ public final class MemoryBeans {
             };
         }
 
-        @Override public long getUsageThreshold() { return supported(isUsageThresholdSupported(), threshold); }
-        @Override public void setUsageThreshold(long value) { threshold = checked(isUsageThresholdSupported(), value); }
-        @Override public boolean isUsageThresholdExceeded() { return getUsageThreshold() > 0 && getUsage().getUsed() >= threshold; }
-        @Override public long getUsageThresholdCount() { return isUsageThresholdExceeded() ? 1 : 0; }
-        @Override public boolean isUsageThresholdSupported() { return !name.equals(EDEN) && !name.equals(SURVIVOR); }
-        @Override public long getCollectionUsageThreshold() { return supported(isCollectionUsageThresholdSupported(), collectionThreshold); }
-        @Override public void setCollectionUsageThreshold(long value) { collectionThreshold = checked(isCollectionUsageThresholdSupported(), value); }
-        @Override public boolean isCollectionUsageThresholdExceeded() { return getCollectionUsageThreshold() > 0 && usage(0).getUsed() >= collectionThreshold; }
-        @Override public long getCollectionUsageThresholdCount() { return isCollectionUsageThresholdExceeded() ? 1 : 0; }
-        @Override public @Nullable MemoryUsage getCollectionUsage() { return isCollectionUsageThresholdSupported() ? usage(0) : null; }
-        @Override public boolean isCollectionUsageThresholdSupported() { return getType() == MemoryType.HEAP; }
+        @Override
+        public long getUsageThreshold() {
+            return supported(isUsageThresholdSupported(), threshold);
+        }
+
+        @Override
+        public void setUsageThreshold(long value) {
+            threshold = checked(isUsageThresholdSupported(), value);
+        }
+
+        @Override
+        public boolean isUsageThresholdExceeded() {
+            return getUsageThreshold() > 0 && getUsage().getUsed() >= threshold;
+        }
+
+        @Override
+        public long getUsageThresholdCount() {
+            return isUsageThresholdExceeded() ? 1 : 0;
+        }
+
+        @Override
+        public boolean isUsageThresholdSupported() {
+            return !name.equals(EDEN) && !name.equals(SURVIVOR);
+        }
+
+        @Override
+        public long getCollectionUsageThreshold() {
+            return supported(isCollectionUsageThresholdSupported(), collectionThreshold);
+        }
+
+        @Override
+        public void setCollectionUsageThreshold(long value) {
+            collectionThreshold = checked(isCollectionUsageThresholdSupported(), value);
+        }
+
+        @Override
+        public boolean isCollectionUsageThresholdExceeded() {
+            return getCollectionUsageThreshold() > 0 && usage(0).getUsed() >= collectionThreshold;
+        }
+
+        @Override
+        public long getCollectionUsageThresholdCount() {
+            return isCollectionUsageThresholdExceeded() ? 1 : 0;
+        }
+
+        @Override
+        public @Nullable MemoryUsage getCollectionUsage() {
+            return isCollectionUsageThresholdSupported() ? usage(0) : null;
+        }
+
+        @Override
+        public boolean isCollectionUsageThresholdSupported() {
+            return getType() == MemoryType.HEAP;
+        }
     }
 
     /** The manager of a pool outside the heap. */
@@ -157,9 +246,20 @@ public final class MemoryBeans {
             this.pool = pool;
         }
 
-        @Override public String getName() { return name; }
-        @Override public boolean isValid() { return true; }
-        @Override public String[] getMemoryPoolNames() { return new String[] {pool}; }
+        @Override
+        public String getName() {
+            return name;
+        }
+
+        @Override
+        public boolean isValid() {
+            return true;
+        }
+
+        @Override
+        public String[] getMemoryPoolNames() {
+            return new String[] {pool};
+        }
     }
 
     /** A collector, whose collections take no time. */
@@ -173,12 +273,35 @@ public final class MemoryBeans {
             this.name = name;
         }
 
-        @Override public String getName() { return name; }
-        @Override public boolean isValid() { return true; }
-        @Override public String[] getMemoryPoolNames() { return new String[] {EDEN, SURVIVOR, OLD}; }
-        @Override public long getCollectionCount() { return name.equals(OLD_COLLECTOR) ? heap.fullCollections : heap.minorCollections; }
-        @Override public long getCollectionTime() { return 0; }
-        @Override public @Nullable GcInfo getLastGcInfo() { return null; }
+        @Override
+        public String getName() {
+            return name;
+        }
+
+        @Override
+        public boolean isValid() {
+            return true;
+        }
+
+        @Override
+        public String[] getMemoryPoolNames() {
+            return new String[] {EDEN, SURVIVOR, OLD};
+        }
+
+        @Override
+        public long getCollectionCount() {
+            return name.equals(OLD_COLLECTOR) ? heap.fullCollections : heap.minorCollections;
+        }
+
+        @Override
+        public long getCollectionTime() {
+            return 0;
+        }
+
+        @Override
+        public @Nullable GcInfo getLastGcInfo() {
+            return null;
+        }
     }
 
     /** A buffer pool. Buffers are not counted, so every pool is empty. */
@@ -190,9 +313,24 @@ public final class MemoryBeans {
             this.name = name;
         }
 
-        @Override public String getName() { return name; }
-        @Override public long getCount() { return 0; }
-        @Override public long getTotalCapacity() { return 0; }
-        @Override public long getMemoryUsed() { return 0; }
+        @Override
+        public String getName() {
+            return name;
+        }
+
+        @Override
+        public long getCount() {
+            return 0;
+        }
+
+        @Override
+        public long getTotalCapacity() {
+            return 0;
+        }
+
+        @Override
+        public long getMemoryUsed() {
+            return 0;
+        }
     }
 }

@@ -45,10 +45,44 @@ final class RegisteredBean extends NotificationBroadcasterSupport implements Dyn
         return adapted;
     }
 
-    @Override public MBeanInfo getMBeanInfo() { return isRegistered ? adapter().getMBeanInfo() : new MBeanInfo(bean.getClass().getName(), null, null, null, null, null, new ImmutableDescriptor("mxbean=true")); }
-    @Override public Object getAttribute(String name) throws AttributeNotFoundException, MBeanException, ReflectionException { return adapter().getAttribute(name); }
-    @Override public void setAttribute(Attribute attribute) throws AttributeNotFoundException, InvalidAttributeValueException, MBeanException, ReflectionException { adapter().setAttribute(attribute); }
-    @Override public AttributeList getAttributes(String[] names) { return adapter().getAttributes(names); }
-    @Override public AttributeList setAttributes(AttributeList attributes) { return adapter().setAttributes(attributes); }
-    @Override public Object invoke(String operation, Object[] arguments, String[] signature) throws MBeanException, ReflectionException { return adapter().invoke(operation, arguments, signature); }
+    @Override
+    public MBeanInfo getMBeanInfo() {
+        return isRegistered
+                ? adapter().getMBeanInfo()
+                : new MBeanInfo(
+                        bean.getClass().getName(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        new ImmutableDescriptor("mxbean=true"));
+    }
+
+    @Override
+    public Object getAttribute(String name) throws AttributeNotFoundException, MBeanException, ReflectionException {
+        return adapter().getAttribute(name);
+    }
+
+    @Override
+    public void setAttribute(Attribute attribute)
+            throws AttributeNotFoundException, InvalidAttributeValueException, MBeanException, ReflectionException {
+        adapter().setAttribute(attribute);
+    }
+
+    @Override
+    public AttributeList getAttributes(String[] names) {
+        return adapter().getAttributes(names);
+    }
+
+    @Override
+    public AttributeList setAttributes(AttributeList attributes) {
+        return adapter().setAttributes(attributes);
+    }
+
+    @Override
+    public Object invoke(String operation, Object[] arguments, String[] signature)
+            throws MBeanException, ReflectionException {
+        return adapter().invoke(operation, arguments, signature);
+    }
 }

@@ -42,22 +42,85 @@ public final class RuntimeBeans {
             return owner.properties().getProperty(name, "");
         }
 
-        @Override public long getPid() { return owner.processId(); }
-        @Override public String getName() { return getPid() + "@" + guest().net().localHost().getHostName(); }
-        @Override public String getVmName() { return property("java.vm.name"); }
-        @Override public String getVmVendor() { return property("java.vm.vendor"); }
-        @Override public String getVmVersion() { return property("java.vm.version"); }
-        @Override public String getSpecName() { return property("java.vm.specification.name"); }
-        @Override public String getSpecVendor() { return property("java.vm.specification.vendor"); }
-        @Override public String getSpecVersion() { return property("java.vm.specification.version"); }
-        @Override public String getManagementSpecVersion() { return "3.0"; }
-        @Override public String getClassPath() { return property("java.class.path"); }
-        @Override public String getLibraryPath() { return property("java.library.path"); }
-        @Override public boolean isBootClassPathSupported() { return false; }
-        @Override public String getBootClassPath() { throw new UnsupportedOperationException("This JVM has no boot class path"); }
-        @Override public List<String> getInputArguments() { return List.of("-Xms1g", "-Xmx1g"); }
-        @Override public long getUptime() { return afterReading().uptimeNanos() / MILLI; }
-        @Override public long getStartTime() { return owner.startEpochMillis(); }
+        @Override
+        public long getPid() {
+            return owner.processId();
+        }
+
+        @Override
+        public String getName() {
+            return getPid() + "@" + guest().net().localHost().getHostName();
+        }
+
+        @Override
+        public String getVmName() {
+            return property("java.vm.name");
+        }
+
+        @Override
+        public String getVmVendor() {
+            return property("java.vm.vendor");
+        }
+
+        @Override
+        public String getVmVersion() {
+            return property("java.vm.version");
+        }
+
+        @Override
+        public String getSpecName() {
+            return property("java.vm.specification.name");
+        }
+
+        @Override
+        public String getSpecVendor() {
+            return property("java.vm.specification.vendor");
+        }
+
+        @Override
+        public String getSpecVersion() {
+            return property("java.vm.specification.version");
+        }
+
+        @Override
+        public String getManagementSpecVersion() {
+            return "3.0";
+        }
+
+        @Override
+        public String getClassPath() {
+            return property("java.class.path");
+        }
+
+        @Override
+        public String getLibraryPath() {
+            return property("java.library.path");
+        }
+
+        @Override
+        public boolean isBootClassPathSupported() {
+            return false;
+        }
+
+        @Override
+        public String getBootClassPath() {
+            throw new UnsupportedOperationException("This JVM has no boot class path");
+        }
+
+        @Override
+        public List<String> getInputArguments() {
+            return List.of("-Xms1g", "-Xmx1g");
+        }
+
+        @Override
+        public long getUptime() {
+            return afterReading().uptimeNanos() / MILLI;
+        }
+
+        @Override
+        public long getStartTime() {
+            return owner.startEpochMillis();
+        }
 
         @Override
         public Map<String, String> getSystemProperties() {
@@ -77,21 +140,80 @@ public final class RuntimeBeans {
             super(guest, UnixOperatingSystemMXBean.class, "java.lang:type=OperatingSystem");
         }
 
-        @Override public String getName() { return owner.properties().getProperty("os.name", "Linux"); }
-        @Override public String getArch() { return owner.properties().getProperty("os.arch", ""); }
-        @Override public String getVersion() { return owner.properties().getProperty("os.version", ""); }
-        @Override public int getAvailableProcessors() { return owner.processors(); }
-        @Override public double getSystemLoadAverage() { return 0; }
-        @Override public long getOpenFileDescriptorCount() { return 16; }
-        @Override public long getMaxFileDescriptorCount() { return 65_536; }
-        @Override public long getCommittedVirtualMemorySize() { return 2 * Heap.MAX_BYTES; }
-        @Override public long getTotalSwapSpaceSize() { return 0; }
-        @Override public long getFreeSwapSpaceSize() { return 0; }
-        @Override public long getProcessCpuTime() { return afterReading().processCpuNanos(); }
-        @Override public long getFreeMemorySize() { return MEMORY_BYTES / 2; }
-        @Override public long getTotalMemorySize() { return MEMORY_BYTES; }
-        @Override public double getCpuLoad() { return 0; }
-        @Override public double getProcessCpuLoad() { return 0; }
+        @Override
+        public String getName() {
+            return owner.properties().getProperty("os.name", "Linux");
+        }
+
+        @Override
+        public String getArch() {
+            return owner.properties().getProperty("os.arch", "");
+        }
+
+        @Override
+        public String getVersion() {
+            return owner.properties().getProperty("os.version", "");
+        }
+
+        @Override
+        public int getAvailableProcessors() {
+            return owner.processors();
+        }
+
+        @Override
+        public double getSystemLoadAverage() {
+            return 0;
+        }
+
+        @Override
+        public long getOpenFileDescriptorCount() {
+            return 16;
+        }
+
+        @Override
+        public long getMaxFileDescriptorCount() {
+            return 65_536;
+        }
+
+        @Override
+        public long getCommittedVirtualMemorySize() {
+            return 2 * Heap.MAX_BYTES;
+        }
+
+        @Override
+        public long getTotalSwapSpaceSize() {
+            return 0;
+        }
+
+        @Override
+        public long getFreeSwapSpaceSize() {
+            return 0;
+        }
+
+        @Override
+        public long getProcessCpuTime() {
+            return afterReading().processCpuNanos();
+        }
+
+        @Override
+        public long getFreeMemorySize() {
+            return MEMORY_BYTES / 2;
+        }
+
+        @Override
+        public long getTotalMemorySize() {
+            return MEMORY_BYTES;
+        }
+
+        @Override
+        public double getCpuLoad() {
+            return 0;
+        }
+
+        @Override
+        public double getProcessCpuLoad() {
+            return 0;
+        }
     }
 
     /** Class loading. The count is constant, because the real count depends on the runs before this one. */
@@ -102,11 +224,30 @@ public final class RuntimeBeans {
             super(guest, ClassLoadingMXBean.class, "java.lang:type=ClassLoading");
         }
 
-        @Override public long getTotalLoadedClassCount() { return getLoadedClassCount(); }
-        @Override public int getLoadedClassCount() { return 4_000; }
-        @Override public long getUnloadedClassCount() { return 0; }
-        @Override public boolean isVerbose() { return isVerbose; }
-        @Override public void setVerbose(boolean value) { isVerbose = value; }
+        @Override
+        public long getTotalLoadedClassCount() {
+            return getLoadedClassCount();
+        }
+
+        @Override
+        public int getLoadedClassCount() {
+            return 4_000;
+        }
+
+        @Override
+        public long getUnloadedClassCount() {
+            return 0;
+        }
+
+        @Override
+        public boolean isVerbose() {
+            return isVerbose;
+        }
+
+        @Override
+        public void setVerbose(boolean value) {
+            isVerbose = value;
+        }
     }
 
     /** The compiler, whose total time is constant. */
@@ -115,27 +256,65 @@ public final class RuntimeBeans {
             super(guest, CompilationMXBean.class, "java.lang:type=Compilation");
         }
 
-        @Override public String getName() { return "HotSpot 64-Bit Tiered Compilers"; }
-        @Override public boolean isCompilationTimeMonitoringSupported() { return true; }
-        @Override public long getTotalCompilationTime() { return 100; }
+        @Override
+        public String getName() {
+            return "HotSpot 64-Bit Tiered Compilers";
+        }
+
+        @Override
+        public boolean isCompilationTimeMonitoringSupported() {
+            return true;
+        }
+
+        @Override
+        public long getTotalCompilationTime() {
+            return 100;
+        }
     }
 
     /** The options of the JVM that libraries commonly read. Any other option does not exist. */
     public static final class Diagnostic extends PlatformBean implements HotSpotDiagnosticMXBean {
         private static final String[] FIXED = {
-            "UseCompressedOops=true", "UseCompressedClassPointers=true", "UseCompactObjectHeaders=false",
-            "ObjectAlignmentInBytes=8", "CompactStrings=true", "ContendedPaddingWidth=128",
-            "MaxHeapSize=" + Heap.MAX_BYTES, "InitialHeapSize=" + Heap.MAX_BYTES, "MinHeapSize=" + Heap.MAX_BYTES,
-            "MaxDirectMemorySize=0", "ThreadStackSize=1024", "ActiveProcessorCount=-1", "UseContainerSupport=true",
-            "UseG1GC=true", "G1HeapRegionSize=1048576", "MaxGCPauseMillis=200", "UseSerialGC=false",
-            "UseParallelGC=false", "UseZGC=false", "UseShenandoahGC=false", "DisableExplicitGC=false",
-            "ExplicitGCInvokesConcurrent=false", "UseStringDeduplication=false", "UseLargePages=false",
-            "TieredCompilation=true", "TieredStopAtLevel=4", "OnError=", "OnOutOfMemoryError=",
-            "ExitOnOutOfMemoryError=false", "CrashOnOutOfMemoryError=false", "ManagementServer=false"
+            "UseCompressedOops=true",
+            "UseCompressedClassPointers=true",
+            "UseCompactObjectHeaders=false",
+            "ObjectAlignmentInBytes=8",
+            "CompactStrings=true",
+            "ContendedPaddingWidth=128",
+            "MaxHeapSize=" + Heap.MAX_BYTES,
+            "InitialHeapSize=" + Heap.MAX_BYTES,
+            "MinHeapSize=" + Heap.MAX_BYTES,
+            "MaxDirectMemorySize=0",
+            "ThreadStackSize=1024",
+            "ActiveProcessorCount=-1",
+            "UseContainerSupport=true",
+            "UseG1GC=true",
+            "G1HeapRegionSize=1048576",
+            "MaxGCPauseMillis=200",
+            "UseSerialGC=false",
+            "UseParallelGC=false",
+            "UseZGC=false",
+            "UseShenandoahGC=false",
+            "DisableExplicitGC=false",
+            "ExplicitGCInvokesConcurrent=false",
+            "UseStringDeduplication=false",
+            "UseLargePages=false",
+            "TieredCompilation=true",
+            "TieredStopAtLevel=4",
+            "OnError=",
+            "OnOutOfMemoryError=",
+            "ExitOnOutOfMemoryError=false",
+            "CrashOnOutOfMemoryError=false",
+            "ManagementServer=false"
         };
         private static final String[] WRITEABLE = {
-            "HeapDumpOnOutOfMemoryError=false", "HeapDumpBeforeFullGC=false", "HeapDumpAfterFullGC=false",
-            "HeapDumpPath=", "PrintConcurrentLocks=false", "PrintClassHistogram=false", "MinHeapFreeRatio=40",
+            "HeapDumpOnOutOfMemoryError=false",
+            "HeapDumpBeforeFullGC=false",
+            "HeapDumpAfterFullGC=false",
+            "HeapDumpPath=",
+            "PrintConcurrentLocks=false",
+            "PrintClassHistogram=false",
+            "MinHeapFreeRatio=40",
             "MaxHeapFreeRatio=70"
         };
 
@@ -201,12 +380,17 @@ public final class RuntimeBeans {
             super(guest, PlatformLoggingMXBean.class, "java.util.logging:type=Logging");
         }
 
-        @Override public List<String> getLoggerNames() { return Collections.list(LogManager.getLogManager().getLoggerNames()); }
+        @Override
+        public List<String> getLoggerNames() {
+            return Collections.list(LogManager.getLogManager().getLoggerNames());
+        }
 
         @Override
         public @Nullable String getLoggerLevel(String name) {
             Logger logger = LogManager.getLogManager().getLogger(name);
-            return logger == null ? null : logger.getLevel() == null ? "" : logger.getLevel().getName();
+            return logger == null
+                    ? null
+                    : logger.getLevel() == null ? "" : logger.getLevel().getName();
         }
 
         @Override
@@ -221,7 +405,9 @@ public final class RuntimeBeans {
         @Override
         public @Nullable String getParentLoggerName(String name) {
             Logger logger = LogManager.getLogManager().getLogger(name);
-            return logger == null ? null : logger.getParent() == null ? "" : logger.getParent().getName();
+            return logger == null
+                    ? null
+                    : logger.getParent() == null ? "" : logger.getParent().getName();
         }
     }
 }

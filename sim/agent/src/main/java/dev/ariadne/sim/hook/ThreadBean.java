@@ -59,11 +59,30 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
 
     // Counts.
 
-    @Override public int getThreadCount() { return threads().size(); }
-    @Override public int getPeakThreadCount() { return owner.peakThreads(); }
-    @Override public void resetPeakThreadCount() { owner.resetPeakThreads(); }
-    @Override public long getTotalStartedThreadCount() { return owner.startedThreads(); }
-    @Override public long[] getAllThreadIds() { return ids(threads()); }
+    @Override
+    public int getThreadCount() {
+        return threads().size();
+    }
+
+    @Override
+    public int getPeakThreadCount() {
+        return owner.peakThreads();
+    }
+
+    @Override
+    public void resetPeakThreadCount() {
+        owner.resetPeakThreads();
+    }
+
+    @Override
+    public long getTotalStartedThreadCount() {
+        return owner.startedThreads();
+    }
+
+    @Override
+    public long[] getAllThreadIds() {
+        return ids(threads());
+    }
 
     @Override
     public int getDaemonThreadCount() {
@@ -76,17 +95,35 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
 
     // Processor time and allocation.
 
-    @Override public boolean isThreadCpuTimeSupported() { return true; }
-    @Override public boolean isCurrentThreadCpuTimeSupported() { return true; }
-    @Override public boolean isThreadCpuTimeEnabled() { return measuresCpuTime; }
-    @Override public void setThreadCpuTimeEnabled(boolean enable) { measuresCpuTime = enable; }
+    @Override
+    public boolean isThreadCpuTimeSupported() {
+        return true;
+    }
+
+    @Override
+    public boolean isCurrentThreadCpuTimeSupported() {
+        return true;
+    }
+
+    @Override
+    public boolean isThreadCpuTimeEnabled() {
+        return measuresCpuTime;
+    }
+
+    @Override
+    public void setThreadCpuTimeEnabled(boolean enable) {
+        measuresCpuTime = enable;
+    }
 
     @Override
     public long getCurrentThreadCpuTime() {
         return getThreadCpuTime(ThreadHooks.number(Thread.currentThread()));
     }
 
-    @Override public long getCurrentThreadUserTime() { return getCurrentThreadCpuTime(); }
+    @Override
+    public long getCurrentThreadUserTime() {
+        return getCurrentThreadCpuTime();
+    }
 
     @Override
     public long getThreadCpuTime(long id) {
@@ -95,12 +132,35 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         return thread == null || !measuresCpuTime ? -1 : guestOf(thread).cpuNanos();
     }
 
-    @Override public long getThreadUserTime(long id) { return getThreadCpuTime(id); }
-    @Override public long[] getThreadCpuTime(long[] ids) { return Arrays.stream(ids).map(this::getThreadCpuTime).toArray(); }
-    @Override public long[] getThreadUserTime(long[] ids) { return getThreadCpuTime(ids); }
-    @Override public boolean isThreadAllocatedMemorySupported() { return true; }
-    @Override public boolean isThreadAllocatedMemoryEnabled() { return measuresAllocation; }
-    @Override public void setThreadAllocatedMemoryEnabled(boolean enable) { measuresAllocation = enable; }
+    @Override
+    public long getThreadUserTime(long id) {
+        return getThreadCpuTime(id);
+    }
+
+    @Override
+    public long[] getThreadCpuTime(long[] ids) {
+        return Arrays.stream(ids).map(this::getThreadCpuTime).toArray();
+    }
+
+    @Override
+    public long[] getThreadUserTime(long[] ids) {
+        return getThreadCpuTime(ids);
+    }
+
+    @Override
+    public boolean isThreadAllocatedMemorySupported() {
+        return true;
+    }
+
+    @Override
+    public boolean isThreadAllocatedMemoryEnabled() {
+        return measuresAllocation;
+    }
+
+    @Override
+    public void setThreadAllocatedMemoryEnabled(boolean enable) {
+        measuresAllocation = enable;
+    }
 
     @Override
     public long getCurrentThreadAllocatedBytes() {
@@ -108,21 +168,57 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
     }
 
     /** Allocation is not attributed to threads, so this returns the total of the process. */
-    @Override public long getThreadAllocatedBytes(long id) { return find(id) == null ? -1 : getTotalThreadAllocatedBytes(); }
-    @Override public long[] getThreadAllocatedBytes(long[] ids) { return Arrays.stream(ids).map(this::getThreadAllocatedBytes).toArray(); }
+    @Override
+    public long getThreadAllocatedBytes(long id) {
+        return find(id) == null ? -1 : getTotalThreadAllocatedBytes();
+    }
+
+    @Override
+    public long[] getThreadAllocatedBytes(long[] ids) {
+        return Arrays.stream(ids).map(this::getThreadAllocatedBytes).toArray();
+    }
 
     @SuppressWarnings("MissingOverride") // not every update of JDK 17 declares it
-    public long getTotalThreadAllocatedBytes() { return measuresAllocation ? Heap.of(guest()).totalBytes : -1; }
+    public long getTotalThreadAllocatedBytes() {
+        return measuresAllocation ? Heap.of(guest()).totalBytes : -1;
+    }
 
     // Locks.
 
-    @Override public boolean isThreadContentionMonitoringSupported() { return true; }
-    @Override public boolean isThreadContentionMonitoringEnabled() { return monitorsContention; }
-    @Override public void setThreadContentionMonitoringEnabled(boolean enable) { monitorsContention = enable; }
-    @Override public boolean isObjectMonitorUsageSupported() { return true; }
-    @Override public boolean isSynchronizerUsageSupported() { return true; }
-    @Override public long @Nullable [] findMonitorDeadlockedThreads() { return deadlocked(true); }
-    @Override public long @Nullable [] findDeadlockedThreads() { return deadlocked(false); }
+    @Override
+    public boolean isThreadContentionMonitoringSupported() {
+        return true;
+    }
+
+    @Override
+    public boolean isThreadContentionMonitoringEnabled() {
+        return monitorsContention;
+    }
+
+    @Override
+    public void setThreadContentionMonitoringEnabled(boolean enable) {
+        monitorsContention = enable;
+    }
+
+    @Override
+    public boolean isObjectMonitorUsageSupported() {
+        return true;
+    }
+
+    @Override
+    public boolean isSynchronizerUsageSupported() {
+        return true;
+    }
+
+    @Override
+    public long @Nullable [] findMonitorDeadlockedThreads() {
+        return deadlocked(true);
+    }
+
+    @Override
+    public long @Nullable [] findDeadlockedThreads() {
+        return deadlocked(false);
+    }
 
     private long @Nullable [] deadlocked(boolean monitorsOnly) {
         List<Thread> all = threads();
@@ -148,7 +244,9 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
     private static @Nullable Object awaitedLock(Thread thread) {
         Guest guest = guestOf(thread);
         Object monitor = guest.awaitedMonitor();
-        return guest.state() == Thread.State.RUNNABLE ? null : monitor != null ? monitor : LockSupport.getBlocker(thread);
+        return guest.state() == Thread.State.RUNNABLE
+                ? null
+                : monitor != null ? monitor : LockSupport.getBlocker(thread);
     }
 
     private @Nullable Thread lockOwner(Thread waiting) {
@@ -158,7 +256,10 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
                 ? OwnedLocks.owner(synchronizer)
                 : null;
         for (Thread thread : threads()) {
-            if (thread == holder || (isMonitor && thread != waiting && contains(guestOf(thread).heldMonitors(), lock))) {
+            if (thread == holder
+                    || (isMonitor
+                            && thread != waiting
+                            && contains(guestOf(thread).heldMonitors(), lock))) {
                 return thread;
             }
         }
@@ -176,13 +277,40 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
 
     // Thread information.
 
-    @Override public @Nullable ThreadInfo getThreadInfo(long id) { return getThreadInfo(id, 0); }
-    @Override public @Nullable ThreadInfo getThreadInfo(long id, int maxDepth) { return getThreadInfo(new long[] {id}, maxDepth)[0]; }
-    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids) { return getThreadInfo(ids, 0); }
-    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids, int maxDepth) { return getThreadInfo(ids, false, false, maxDepth); }
-    @Override public @Nullable ThreadInfo[] getThreadInfo(long[] ids, boolean monitors, boolean synchronizers) { return getThreadInfo(ids, monitors, synchronizers, Integer.MAX_VALUE); }
-    @Override public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers) { return dumpAllThreads(monitors, synchronizers, Integer.MAX_VALUE); }
-    @Override public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers, int maxDepth) { return getThreadInfo(getAllThreadIds(), monitors, synchronizers, maxDepth); }
+    @Override
+    public @Nullable ThreadInfo getThreadInfo(long id) {
+        return getThreadInfo(id, 0);
+    }
+
+    @Override
+    public @Nullable ThreadInfo getThreadInfo(long id, int maxDepth) {
+        return getThreadInfo(new long[] {id}, maxDepth)[0];
+    }
+
+    @Override
+    public @Nullable ThreadInfo[] getThreadInfo(long[] ids) {
+        return getThreadInfo(ids, 0);
+    }
+
+    @Override
+    public @Nullable ThreadInfo[] getThreadInfo(long[] ids, int maxDepth) {
+        return getThreadInfo(ids, false, false, maxDepth);
+    }
+
+    @Override
+    public @Nullable ThreadInfo[] getThreadInfo(long[] ids, boolean monitors, boolean synchronizers) {
+        return getThreadInfo(ids, monitors, synchronizers, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers) {
+        return dumpAllThreads(monitors, synchronizers, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public @Nullable ThreadInfo[] dumpAllThreads(boolean monitors, boolean synchronizers, int maxDepth) {
+        return getThreadInfo(getAllThreadIds(), monitors, synchronizers, maxDepth);
+    }
 
     @Override
     public @Nullable ThreadInfo[] getThreadInfo(long[] ids, boolean monitors, boolean synchronizers, int maxDepth) {
@@ -202,7 +330,7 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         Object lock = awaitedLock(thread);
         LockInfo lockInfo = lock == null ? null : lockInfo(lock);
         Thread holder = lockOwner(thread);
-        StackTraceElement[] stack = maxDepth == 0 ? new StackTraceElement[0] : thread.getStackTrace();
+        StackTraceElement[] stack = maxDepth == 0 ? new StackTraceElement[0] : stack(thread);
         ThreadInfo info;
         try {
             Guest.UNSAFE.ensureClassInitialized(ThreadInfo.class);
@@ -227,6 +355,13 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
         Guest.UNSAFE.putBoolean(info, offset("daemon"), thread.isDaemon());
         Guest.UNSAFE.putInt(info, offset("priority"), thread.getPriority());
         return info;
+    }
+
+    /** Returns a stack without the frames of method handles, which depend on how warm the JVM is. */
+    private static StackTraceElement[] stack(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .filter(frame -> !frame.getClassName().startsWith("java.lang.invoke."))
+                .toArray(StackTraceElement[]::new);
     }
 
     private static MonitorInfo[] monitors(Guest guest) {
