@@ -1,5 +1,8 @@
 package dev.ariadne.sim.file;
 
+import java.nio.file.FileSystemException;
+import java.nio.file.ProviderMismatchException;
+import java.util.Objects;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.io.IOException;
 import java.nio.file.attribute.FileTime;
@@ -11,7 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The attributes of whatever is at a path, to look at and to change. To give it another owner has no effect. */
+/** The attributes of whatever is at a path, to read and to change. */
 record AttributeView(SimFiles files, String path, boolean follows, String name) implements PosixFileAttributeView {
     @Override
     public SimAttributes readAttributes() throws IOException {
@@ -52,24 +55,35 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
 
     @Override
     public void setOwner(UserPrincipal owner) throws IOException {
-        readAttributes();
+        if (!(Objects.requireNonNull(owner) instanceof Accounts.Account)) {
+            throw new ProviderMismatchException();
+        }
+        if (!readAttributes().owner().equals(owner) && !files.isRoot) {
+            throw new FileSystemException(path, null, "Operation not permitted");
+        }
     }
 
     @Override
     public void setGroup(GroupPrincipal group) throws IOException {
-        readAttributes();
+        setOwner(group);
     }
 
     /** Sets an attribute by name, such as {@code posix:permissions}. */
     void set(String asked, Object value) throws IOException {
+        int colon = asked.indexOf(':');
+        String view = colon < 0 ? "basic" : asked.substring(0, colon);
+        if (!SimAttributes.known(view).contains(asked.substring(colon + 1))) {
+            throw new IllegalArgumentException("'" + asked + "' not recognized");
+        }
         switch (asked.substring(asked.indexOf(':') + 1)) {
             case "lastModifiedTime" -> setTimes((FileTime) value, null, null);
             case "lastAccessTime" -> setTimes(null, (FileTime) value, null);
             case "creationTime" -> setTimes(null, null, (FileTime) value);
             case "permissions" -> change(stamps -> withMode(stamps, Modes.bits((Set<?>) value)));
-            case "mode" -> change(stamps -> withMode(stamps, (Integer) value));
+            case "mode" -> change(stamps -> withMode(stamps, (Integer) value & 07777));
             case "owner" -> setOwner((UserPrincipal) value);
             case "group" -> setGroup((GroupPrincipal) value);
+            case "uid", "gid" -> setOwner((Integer) value == Accounts.USER.id() ? Accounts.USER : Accounts.ROOT);
             default -> throw new IllegalArgumentException("'" + asked + "' not recognized");
         }
     }

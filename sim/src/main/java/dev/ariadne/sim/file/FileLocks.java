@@ -13,12 +13,12 @@ final class FileLocks {
 
     /** @throws OverlappingFileLockException if the same program has locked some of it */
     FileLock lock(SimFileChannel channel, long position, long size, boolean shared) {
+        Lock lock = new Lock(channel, position, size, shared);
         for (Lock other : held) {
             if (other.open().file.key().equals(channel.open.file.key()) && other.overlaps(position, size)) {
                 throw new OverlappingFileLockException();
             }
         }
-        Lock lock = new Lock(channel, position, size, shared);
         held.add(lock);
         return lock;
     }

@@ -77,7 +77,8 @@ public final class IoFiles {
         }
     }
 
-    private static @Nullable String reason(IOException e) {
+    /** Returns the message that {@code java.io} gives for a failure. */
+    public static @Nullable String reason(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "No such file or directory";
         }
@@ -90,27 +91,14 @@ public final class IoFiles {
     // File.
 
     public int getBooleanAttributes(String path) {
-        Attributes attributes = attributes(path);
-        if (attributes == null) {
-            return 0;
-        }
-        Path name = Path.of(path).getFileName();
-        int hidden = name != null && name.toString().startsWith(".") ? HIDDEN : 0;
-        return EXISTS
-                | hidden
-                | switch (attributes.kind()) {
-                    case FILE -> REGULAR;
-                    case DIRECTORY -> DIRECTORY;
-                    case SYMBOLIC_LINK -> 0;
-                };
+        int hidden = path.startsWith(".", path.lastIndexOf('/') + 1) ? HIDDEN : 0;
+        SimAttributes found = find(path);
+        return found == null ? 0 : EXISTS | hidden | (found.isRegularFile() ? REGULAR : 0) | (found.isDirectory() ? DIRECTORY : 0);
     }
 
     public boolean checkAccess(String path, int access) {
-        Attributes attributes = attributes(path);
-        if ((access & 2) != 0 && files.isOutside(path)) {
-            return false;
-        }
-        return attributes != null && ((access & EXECUTE) == 0 || Modes.isExecutable(attributes));
+        SimAttributes found = find(path);
+        return found != null && found.allows(access);
     }
 
     public long getLastModifiedTime(String path) {
@@ -124,8 +112,13 @@ public final class IoFiles {
     }
 
     private @Nullable Attributes attributes(String path) {
+        SimAttributes found = find(path);
+        return found == null ? null : found.disk();
+    }
+
+    private @Nullable SimAttributes find(String path) {
         try {
-            return files.attributes(known(path), true).disk();
+            return files.attributes(known(path), true);
         } catch (IOException e) {
             return null;
         }
@@ -151,7 +144,10 @@ public final class IoFiles {
     }
 
     public boolean rename(String from, String to) {
-        return !files.isOutside(to) && works(from, () -> files.tree().rename(known(from), known(to)));
+        return works(from, () -> {
+            files.checkInside(to);
+            files.tree().rename(known(from), known(to));
+        });
     }
 
     /** The names in a directory, in ascending order. */
@@ -216,8 +212,8 @@ public final class IoFiles {
 
     /** The path without links, as far as there is something. */
     public String canonicalize(String path) throws IOException {
-        if (files.isOutside(path)) {
-            return files.absolute(path).toString();
+        if (files.external(path) != null) {
+            return files.externalPath(path);
         }
         return files.call(() -> canonical(files.absolute("").resolve(path)));
     }
@@ -236,8 +232,8 @@ public final class IoFiles {
         }
     }
 
-    /** The empty path is the working directory. */
+    /** Since JDK 25, the empty path is the working directory. */
     private static String known(String path) {
-        return path.isEmpty() ? "." : path;
+        return path.isEmpty() && Runtime.version().feature() >= 25 ? "." : path;
     }
 }

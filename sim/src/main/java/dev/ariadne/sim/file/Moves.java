@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import java.util.Map;
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.DiskFile;
@@ -29,7 +30,7 @@ final class Moves {
     }
 
     void move(String source, String target, CopyOption... options) throws IOException {
-        List<CopyOption> asked = List.of(options);
+        List<CopyOption> asked = known(options);
         if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
             throw new UnsupportedOperationException("Unsupported copy option");
         }
@@ -41,7 +42,7 @@ final class Moves {
     }
 
     void copy(String source, String target, CopyOption... options) throws IOException {
-        List<CopyOption> asked = List.of(options);
+        List<CopyOption> asked = known(options);
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
             throw new UnsupportedOperationException("Unsupported copy option");
         }
@@ -56,9 +57,12 @@ final class Moves {
         } else if (from.kind() == Kind.SYMBOLIC_LINK) {
             tree.symlink(target, tree.readLink(source));
         } else {
-            copyBytes(tree.open(source, 0), tree.open(target, permissions, Opening.NEW));
+            copyBytes(tree.open(source, 0, Opening.READ), tree.open(target, permissions, Opening.NEW));
         }
         if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
+            for (Map.Entry<String, byte[]> attribute : tree.userAttributes(source, follows).entrySet()) {
+                tree.setUserAttribute(target, false, attribute.getKey(), attribute.getValue());
+            }
             tree.setStamps(target, false, from.stamps());
         }
     }
@@ -94,5 +98,15 @@ final class Moves {
                 position += to.write(position, some);
             }
         }
+    }
+
+    private static List<CopyOption> known(CopyOption... options) {
+        for (CopyOption option : List.of(options)) {
+            boolean isInterruptible = option.getClass().getName().equals("com.sun.nio.file.ExtendedCopyOption");
+            if (!(option instanceof StandardCopyOption || option instanceof LinkOption || isInterruptible)) {
+                throw new UnsupportedOperationException("Unsupported copy option: " + option);
+            }
+        }
+        return List.of(options);
     }
 }

@@ -24,6 +24,7 @@ public final class OpenFile {
         this.file = file;
         this.path = path;
         this.mode = mode;
+        files.openFiles++;
     }
 
     /** Reads the next bytes; returns how many, or −1 at the end of the file. */
@@ -102,6 +103,15 @@ public final class OpenFile {
 
     /** The channel of the file, the same one each time. */
     public FileChannel channel() {
+        return simulatedChannel();
+    }
+
+    /** Returns false for a device. */
+    public boolean isRegular() {
+        return file.isRegular();
+    }
+
+    SimFileChannel simulatedChannel() {
         SimFileChannel known = channel;
         if (known == null) {
             known = new SimFileChannel(this);
@@ -113,6 +123,7 @@ public final class OpenFile {
     public void close() throws IOException {
         if (!closed) {
             closed = true;
+            files.openFiles--;
             SimFileChannel known = channel;
             if (known != null) {
                 known.close();

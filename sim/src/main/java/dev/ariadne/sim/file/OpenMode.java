@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import java.util.Objects;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
@@ -23,7 +24,7 @@ record OpenMode(
     /** As the JDK takes the options of a channel. */
     static OpenMode of(Set<? extends OpenOption> options) {
         for (OpenOption option : options) {
-            if (!(option instanceof StandardOpenOption) && option != LinkOption.NOFOLLOW_LINKS) {
+            if (!(Objects.requireNonNull(option) instanceof StandardOpenOption) && !isDirect(option) && option != LinkOption.NOFOLLOW_LINKS) {
                 throw new UnsupportedOperationException(option + " not supported");
             }
         }
@@ -53,5 +54,18 @@ record OpenMode(
         if (isAsked) {
             all.add(opening);
         }
+    }
+
+    /** Recognizes {@code ExtendedOpenOption.DIRECT} by name, since its module is optional. */
+    static boolean isDirect(OpenOption option) {
+        return option.getClass().getName().equals("com.sun.nio.file.ExtendedOpenOption") && option.toString().equals("DIRECT");
+    }
+
+    /** Returns the flags for the disk, including the permissions that are needed. */
+    Opening[] flags() {
+        List<Opening> all = new ArrayList<>(opening);
+        add(all, Opening.READ, readable);
+        add(all, Opening.WRITE, writable);
+        return all.toArray(Opening[]::new);
     }
 }

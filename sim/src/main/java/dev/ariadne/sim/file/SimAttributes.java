@@ -28,14 +28,15 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
     private static final List<String> POSIX = List.of("permissions", "owner", "group");
     private static final List<String> UNIX = List.of("mode", "ino", "dev", "rdev", "nlink", "uid", "gid", "ctime");
 
-    /** Who owns all files. */
-    record Superuser(String getName) implements GroupPrincipal {
-        static final Superuser ROOT = new Superuser("root");
+    /** The type bits of a character device, which a virtual file has among its permissions. */
+    static final int DEVICE = 0020000;
 
-        @Override
-        public String toString() {
-            return getName;
+    /** Returns whether the program has all of the given accesses: 4 to read, 2 to write and 1 to execute. */
+    boolean allows(int access) {
+        if (files.isRoot && volume == Volume.DISK) {
+            return (access & 1) == 0 || Modes.isExecutable(disk);
         }
+        return (disk.stamps().permissions() >> (volume == Volume.DISK ? 6 : 0) & access) == access;
     }
 
     @Override
@@ -55,7 +56,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     @Override
     public boolean isRegularFile() {
-        return disk.kind() == Kind.FILE;
+        return disk.kind() == Kind.FILE && !isOther();
     }
 
     @Override
@@ -70,7 +71,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     @Override
     public boolean isOther() {
-        return false;
+        return (disk.stamps().permissions() & DEVICE) != 0;
     }
 
     @Override
@@ -84,13 +85,13 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
     }
 
     @Override
-    public Superuser owner() {
-        return Superuser.ROOT;
+    public Accounts.Account owner() {
+        return volume == Volume.DISK && !files.isRoot ? Accounts.USER : Accounts.ROOT;
     }
 
     @Override
     public GroupPrincipal group() {
-        return Superuser.ROOT;
+        return owner();
     }
 
     @Override
@@ -118,7 +119,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
         return found;
     }
 
-    private static List<String> known(String view) {
+    static List<String> known(String view) {
         return switch (view) {
             case "basic" -> BASIC;
             case "owner" -> List.of("owner");
@@ -151,14 +152,14 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
             case "dev" -> volume.number();
             case "rdev" -> 0L;
             case "nlink" -> disk.links();
-            case "uid", "gid" -> 0;
+            case "uid", "gid" -> owner().id();
             default -> throw new AssertionError(name);
         };
     }
 
     private int type() {
         return switch (disk.kind()) {
-            case FILE -> 0100000;
+            case FILE -> isOther() ? DEVICE : 0100000;
             case DIRECTORY -> 0040000;
             case SYMBOLIC_LINK -> 0120000;
         };

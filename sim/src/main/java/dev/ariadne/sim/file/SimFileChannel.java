@@ -2,6 +2,7 @@ package dev.ariadne.sim.file;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.nio.channels.FileLockInterruptionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** The channel of an {@link OpenFile}, with the manners of the JDK's own: who is interrupted in one of its calls finds it closed. */
 final class SimFileChannel extends FileChannel {
@@ -23,8 +23,43 @@ final class SimFileChannel extends FileChannel {
 
     final OpenFile open;
 
+    private boolean isInterruptible = true;
+    private boolean isDirect;
+
     SimFileChannel(OpenFile open) {
         this.open = open;
+    }
+
+    SimFileChannel ignoreInterrupts() {
+        isInterruptible = false;
+        return this;
+    }
+
+    /** Requires aligned reads and writes from now on, as {@code O_DIRECT} does. Direct writes still need a sync to be durable. */
+    void useDirectIo() {
+        isDirect = true;
+    }
+
+    private void checkAligned(ByteBuffer buffer, long position) throws IOException {
+        int block = SimAttributes.BLOCK_BYTES;
+        String problem = " is not a multiple of the block size (" + block + ")";
+        if (position % block != 0) {
+            throw new IOException("Channel position (" + position + ")" + problem);
+        }
+        if (buffer.isDirect() && buffer.alignmentOffset(buffer.position(), block) != 0) {
+            throw new IOException("Current location of the bytebuffer (" + buffer.position() + ")" + problem);
+        }
+        if (buffer.remaining() % block != 0) {
+            throw new IOException("Number of remaining bytes (" + buffer.remaining() + ")" + problem);
+        }
+    }
+
+    /** Checks the arguments of a read or a write. A position of -1 stands for the channel's position. */
+    private void checkBuffer(ByteBuffer buffer, long position, boolean isRead) throws IOException {
+        checkArgument(!buffer.isReadOnly() || !isRead, "Read-only buffer");
+        if (isDirect) {
+            checkAligned(buffer, position < 0 ? open.file.position() : position);
+        }
     }
 
     // Reading and writing.
@@ -32,6 +67,7 @@ final class SimFileChannel extends FileChannel {
     @Override
     public int read(ByteBuffer into) throws IOException {
         checkReadable();
+        checkBuffer(into, -1, true);
         return call(() -> open.readNext(into));
     }
 
@@ -39,6 +75,7 @@ final class SimFileChannel extends FileChannel {
     public int read(ByteBuffer into, long position) throws IOException {
         checkArgument(position >= 0, "Negative position");
         checkReadable();
+        checkBuffer(into, position, true);
         return call(() -> {
             int count = open.file.read(position, into);
             return count == 0 && into.hasRemaining() ? -1 : count;
@@ -48,6 +85,9 @@ final class SimFileChannel extends FileChannel {
     @Override
     public long read(ByteBuffer[] into, int offset, int length) throws IOException {
         List<ByteBuffer> buffers = part(into, offset, length);
+        for (ByteBuffer buffer : buffers) {
+            checkBuffer(buffer, -1, true);
+        }
         ByteBuffer all = ByteBuffer.allocate(remaining(buffers));
         int count = read(all);
         all.flip();
@@ -62,6 +102,7 @@ final class SimFileChannel extends FileChannel {
     @Override
     public int write(ByteBuffer from) throws IOException {
         checkWritable();
+        checkBuffer(from, -1, false);
         return call(() -> open.writeNext(from));
     }
 
@@ -69,6 +110,7 @@ final class SimFileChannel extends FileChannel {
     public int write(ByteBuffer from, long position) throws IOException {
         checkArgument(position >= 0, "Negative position");
         checkWritable();
+        checkBuffer(from, position, false);
         return call(() -> {
             if (open.mode.appends()) {
                 return open.writeNext(from); // what Linux makes of it
@@ -84,6 +126,9 @@ final class SimFileChannel extends FileChannel {
     @Override
     public long write(ByteBuffer[] from, int offset, int length) throws IOException {
         List<ByteBuffer> buffers = part(from, offset, length);
+        for (ByteBuffer buffer : buffers) {
+            checkBuffer(buffer, -1, false);
+        }
         ByteBuffer all = ByteBuffer.allocate(remaining(buffers));
         buffers.forEach(buffer -> all.put(buffer.duplicate()));
         int count = write(all.flip());
@@ -244,17 +289,29 @@ final class SimFileChannel extends FileChannel {
     @Override
     public FileLock lock(long position, long size, boolean shared) throws IOException {
         checkOpen();
-        if (shared) {
-            checkReadable();
-        } else {
-            checkWritable();
+        checkAccess(!shared);
+        if (isInterruptible && Thread.currentThread().isInterrupted()) {
+            close();
+            throw new FileLockInterruptionException();
         }
-        return open.files.locks.lock(this, position, size, shared);
+        return tryLock(position, size, shared);
     }
 
     @Override
-    public @Nullable FileLock tryLock(long position, long size, boolean shared) throws IOException {
-        return lock(position, size, shared);
+    public FileLock tryLock(long position, long size, boolean shared) throws IOException {
+        checkOpen();
+        checkAccess(!shared);
+        boolean isUnbounded = size == 0 && Runtime.version().feature() >= 19;
+        return open.files.locks.lock(this, position, isUnbounded ? Long.MAX_VALUE - Math.max(0, position) : size, shared);
+    }
+
+    void checkAccess(boolean writes) {
+        if (writes && !open.mode.writable()) {
+            throw new NonWritableChannelException();
+        }
+        if (!writes && !open.mode.readable()) {
+            throw new NonReadableChannelException();
+        }
     }
 
     // Life.
@@ -262,6 +319,9 @@ final class SimFileChannel extends FileChannel {
     /** Runs a call of the disk as one that an interrupt ends, together with the channel. */
     private <T> T call(IoCall<T> call) throws IOException {
         checkOpen();
+        if (!isInterruptible) {
+            return open.file.call(call);
+        }
         boolean completed = false;
         try {
             begin();
@@ -284,16 +344,12 @@ final class SimFileChannel extends FileChannel {
 
     private void checkReadable() throws IOException {
         checkOpen();
-        if (!open.mode.readable()) {
-            throw new NonReadableChannelException();
-        }
+        checkAccess(false);
     }
 
     private void checkWritable() throws IOException {
         checkOpen();
-        if (!open.mode.writable()) {
-            throw new NonWritableChannelException();
-        }
+        checkAccess(true);
     }
 
     @Override

@@ -2,6 +2,15 @@ package dev.ariadne.sim.file;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.nio.file.FileSystems;
+import java.nio.file.FileAlreadyExistsException;
+import java.util.Objects;
+import java.nio.file.ProviderMismatchException;
+import java.nio.ByteBuffer;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import java.nio.channels.AsynchronousFileChannel;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteStreams;
 import java.io.IOException;
@@ -41,9 +50,12 @@ import org.jspecify.annotations.Nullable;
  * is {@linkplain SimFiles#isOutside outside} is read through the real provider, and cannot be changed.
  */
 public final class SimFileSystemProvider extends FileSystemProvider {
+    private static final String USER = "user:";
+
     private final SimFiles files;
     private final FileSystemProvider real;
     private final Moves moves;
+    private @Nullable ExecutorService defaultExecutor;
 
     /** @param real of the default file system */
     public SimFileSystemProvider(SimFiles files, FileSystemProvider real) {
@@ -83,7 +95,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
                 throw new UnsupportedOperationException("'" + option + "' not allowed");
             }
         }
-        return Channels.newInputStream(newByteChannel(path, ImmutableSet.copyOf(options)));
+        return Channels.newInputStream(open(path, ImmutableSet.copyOf(options)).ignoreInterrupts());
     }
 
     @Override
@@ -95,7 +107,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         }
         checkArgument(!asked.contains(StandardOpenOption.READ), "READ not allowed");
         asked.add(StandardOpenOption.WRITE);
-        return Channels.newOutputStream(newByteChannel(path, asked));
+        return Channels.newOutputStream(open(path, asked).ignoreInterrupts());
     }
 
     @Override
@@ -107,8 +119,38 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
-        OpenMode mode = OpenMode.of(options);
-        return files.open(text(path), mode, Modes.of(Modes.FILE, attributes)).channel();
+        return open(path, options, attributes);
+    }
+
+    private SimFileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+        SimFileChannel channel = files.open(text(path), OpenMode.of(options), Modes.of(Modes.FILE, attributes)).simulatedChannel();
+        for (OpenOption option : options) {
+            if (OpenMode.isDirect(option)) {
+                channel.useDirectIo();
+            }
+        }
+        return channel;
+    }
+
+    @Override
+    public AsynchronousFileChannel newAsynchronousFileChannel(
+            Path path, Set<? extends OpenOption> options, @Nullable ExecutorService executor, FileAttribute<?>... attributes)
+            throws IOException {
+        if (options.contains(StandardOpenOption.APPEND)) {
+            throw new UnsupportedOperationException("APPEND not allowed");
+        }
+        return new SimAsynchronousFileChannel(open(path, options, attributes), executor == null ? defaultExecutor() : executor);
+    }
+
+    private ExecutorService defaultExecutor() {
+        if (defaultExecutor == null) {
+            defaultExecutor = Executors.newCachedThreadPool(task -> {
+                Thread thread = new Thread(task);
+                thread.setDaemon(true);
+                return thread;
+            });
+        }
+        return defaultExecutor;
     }
 
     @Override
@@ -129,7 +171,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
-        ExternalFile external = files.external(text(link));
+        ExternalFile external = files.external(text(link), false);
         if (external != null) {
             return Path.of(external.readLink());
         }
@@ -140,6 +182,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
+        if (files.external(text(path)) != null && files.peekIsDirectory(text(path))) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
         checkInside(path);
         int permissions = Modes.of(Modes.DIRECTORY, attributes);
         files.run(() -> files.tree().createDirectory(text(path), permissions));
@@ -148,6 +193,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
+        Objects.requireNonNull(filter);
         List<String> names = files.list(text(path));
         return new NameStream(names.stream().map(path::resolve).toList(), filter);
     }
@@ -163,7 +209,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         checkInside(target);
-        if (isOutside(source)) {
+        if (files.external(text(source)) != null) {
             copyIn(source, target, options);
         } else {
             files.run(() -> moves.copy(text(source), text(target), options));
@@ -209,16 +255,20 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
-        files.attributes(text(path), true);
-        return new Store(files);
+        return new Store(files, files.attributes(text(path), true).volume());
     }
 
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        if (isOutside(path) && List.of(modes).contains(AccessMode.WRITE)) {
-            throw new AccessDeniedException(path.toString());
-        } else if (!Modes.isExecutable(files.attributes(text(path), true).disk())
-                && List.of(modes).contains(AccessMode.EXECUTE)) {
+        int access = 0;
+        for (AccessMode mode : modes) {
+            access |= switch (mode) {
+                case READ -> 4;
+                case WRITE -> 2;
+                case EXECUTE -> 1;
+            };
+        }
+        if (!files.attributes(text(path), true).allows(access)) {
             throw new AccessDeniedException(path.toString());
         }
     }
@@ -228,6 +278,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public <V extends FileAttributeView> @Nullable V getFileAttributeView(
             Path path, Class<V> type, LinkOption... options) {
+        if (Objects.requireNonNull(type) == UserDefinedFileAttributeView.class) {
+            return type.cast(userView(path, options));
+        }
         String name = type == BasicFileAttributeView.class
                 ? "basic"
                 : type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
@@ -237,7 +290,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
             throws IOException {
-        if (type != BasicFileAttributes.class && type != PosixFileAttributes.class) {
+        if (Objects.requireNonNull(type) != BasicFileAttributes.class && type != PosixFileAttributes.class) {
             throw new UnsupportedOperationException(type + " not supported");
         }
         return type.cast(view(path, "posix", options).readAttributes());
@@ -245,28 +298,38 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options) throws IOException {
+        if (attributes.startsWith(USER)) {
+            return userView(path, options).named(attributes.substring(USER.length()));
+        }
         return view(path, "posix", options).readAttributes().named(attributes);
     }
 
     @Override
     public void setAttribute(Path path, String attribute, Object value, LinkOption... options) throws IOException {
-        view(path, "posix", options).set(attribute, value);
+        if (attribute.startsWith(USER)) {
+            userView(path, options).write(attribute.substring(USER.length()), value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : (ByteBuffer) value);
+        } else {
+            view(path, "posix", options).set(attribute, value);
+        }
+    }
+
+    private UserAttributeView userView(Path path, LinkOption... options) {
+        return new UserAttributeView(files, text(path), List.of(options).isEmpty());
     }
 
     private AttributeView view(Path path, String name, LinkOption... options) {
-        return new AttributeView(files, text(path), options.length == 0, name);
+        return new AttributeView(files, text(path), List.of(options).isEmpty(), name);
     }
 
     // Paths.
 
     /** The empty path is the working directory. */
-    private static String text(Path path) {
+    private String text(Path path) {
+        if (!path.getFileSystem().equals(FileSystems.getDefault())) {
+            throw new ProviderMismatchException();
+        }
         String text = path.toString();
         return text.isEmpty() ? "." : text;
-    }
-
-    private boolean isOutside(Path path) {
-        return files.isOutside(path.toString());
     }
 
     private void checkInside(Path... paths) throws AccessDeniedException {

@@ -1,5 +1,14 @@
 package dev.ariadne.sim.file;
 
+import java.nio.channels.Channel;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.FileStore;
+import java.util.Objects;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel.MapMode;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.nio.file.InvalidPathException;
@@ -31,10 +40,21 @@ public final class SimFiles {
     /** Where temporary files go. */
     public static final String TEMPORARY = "/tmp";
 
+    private static final int NAME_MAX = 255;
+
     /** The modification time of all files that are not on the disk: one day before a run begins. */
     public static final long INSTALLED_MILLIS = 1_767_139_200_000L;
 
     final ProcessServices services;
+
+    /** Whether the program may ignore permissions. */
+    final boolean isRoot;
+
+    /** The number of files that are open. */
+    int openFiles;
+
+    private final SimDisk disk;
+    private final SystemFiles system;
 
     /** Inode numbers of the files that are not on the disk, by path, assigned in order of first use. */
     private final Map<String, Long> inodes = new TreeMap<>();
@@ -58,18 +78,21 @@ public final class SimFiles {
      */
     public SimFiles(
             SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside) {
-        this(disk, access, workingDirectory, names, readableOutside, ProcessServices.NONE);
+        this(disk, access, workingDirectory, names, readableOutside, ProcessServices.NONE, new SystemFiles(), true);
     }
 
     /** Creates the files of a simulated process. */
     public SimFiles(
-            SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside, ProcessServices services) {
+            SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside, ProcessServices services, SystemFiles system, boolean isRoot) {
+        this.disk = disk;
+        this.system = system;
+        this.isRoot = isRoot;
         this.services = services;
         this.access = access;
         this.workingDirectory = Path.of(workingDirectory);
         this.names = names;
         this.readableOutside = readableOutside;
-        tree = disk.tree(workingDirectory);
+        tree = isRoot ? disk.tree(workingDirectory) : disk.tree(workingDirectory).asOwner();
     }
 
     /** Makes sure that a disk has the directories that every machine has, for good. Meant for one that is not attached. */
@@ -108,7 +131,80 @@ public final class SimFiles {
     /** Returns the file at a path if it is not on the disk. */
     @Nullable
     ExternalFile external(String path) {
-        return isOutside(path) ? new RealFile(this, path, absolute(path)) : null;
+        return external(path, true);
+    }
+
+    @Nullable
+    ExternalFile external(String path, boolean follows) {
+        try {
+            Path absolute = absolute(path);
+            return readableOutside.test(absolute) ? new RealFile(this, path, absolute) : system.find(this, path, absolute.toString(), follows);
+        } catch (InvalidPathException e) {
+            return null;
+        }
+    }
+
+    /** Returns the path of a file that is not on the disk, without links. */
+    String externalPath(String path) {
+        return system.resolve(absolute(path).toString(), true);
+    }
+
+    /** Creates {@code /etc} or {@code /dev} on the disk if the path is one of them, so that it can hold the program's own files. */
+    void materialize(String path) {
+        String directory = absolute(path).toString();
+        if ((directory.equals("/etc") || directory.equals("/dev")) && system.isDirectory(directory) && tree.peek(directory) == null) {
+            disk.aside(() -> {
+                disk.tree("/").createDirectory(directory, 0755);
+                return this;
+            });
+        }
+    }
+
+    /** Returns a channel on a standard stream. It reads nothing, and writes to the sink unless that is null. */
+    public FileChannel standardChannel(@Nullable OutputStream sink) {
+        Content content = new DeviceContent(this, "standard stream", null, sink == null ? OutputStream.nullOutputStream() : sink);
+        return new OpenFile(content, "", new OpenMode(sink == null, sink != null, false, false, false, List.of())).channel();
+    }
+
+    public int openFiles() {
+        return openFiles;
+    }
+
+    /** Makes a simulated channel stay open when its thread is interrupted. */
+    public static void ignoreInterrupts(Channel channel) {
+        if (channel instanceof SimFileChannel simulated) {
+            simulated.ignoreInterrupts();
+        }
+    }
+
+    public WatchService newWatchService() {
+        return new SimWatchService(this);
+    }
+
+    /** Implements {@code Path.register}. */
+    public WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+        if (Objects.requireNonNull(watcher) instanceof SimWatchService simulated) {
+            return simulated.register(path, events, modifiers);
+        }
+        throw new ProviderMismatchException();
+    }
+
+    public List<FileStore> stores() {
+        return List.of(new Store(this, Volume.DISK), new Store(this, Volume.DEVICES), new Store(this, Volume.PROC), new Store(this, Volume.SYS));
+    }
+
+    public UserPrincipalLookupService accounts() {
+        return new Accounts();
+    }
+
+    /** Returns whether a path is a directory. It takes no time, and a final link on the disk is not followed. */
+    public boolean peekIsDirectory(String path) {
+        ExternalFile external = external(path);
+        try {
+            return external != null ? external.attributes().isDirectory() : tree.peek(path) == Kind.DIRECTORY;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     SimAttributes externalAttributes(Volume volume, String path, Kind kind, long size, int permissions) {
@@ -139,15 +235,36 @@ public final class SimFiles {
         return workingDirectory.resolve(path);
     }
 
-    /** What {@code Path.toRealPath} gives, of a path that is not outside. */
+    /** Implements {@code Path.toRealPath}. */
     public Path toRealPath(Path path, LinkOption... options) throws IOException {
-        String text = path.toString();
-        return Path.of(call(() -> tree.realPath(text.isEmpty() ? "." : text, options.length == 0)));
+        boolean follows = List.of(options).isEmpty();
+        String text = path.toString().isEmpty() ? "." : path.toString();
+        if (external(text, follows) != null) {
+            attributes(text, follows);
+            return follows ? Path.of(externalPath(text)) : absolute(text);
+        }
+        if (follows) {
+            return Path.of(call(() -> tree.realPath(text, true)));
+        }
+        Path result = Path.of("/");
+        for (Path name : toAbsolutePath(path)) {
+            if (name.toString().equals("..") && !result.endsWith("..") && !attributes(result.toString(), false).isSymbolicLink()) {
+                result = Objects.requireNonNullElse(result.getParent(), result);
+            } else if (!name.toString().equals(".")) {
+                result = result.resolve(name);
+            }
+        }
+        attributes(result.toString(), false);
+        return result;
     }
 
+    /** Prepares to create or change a path, which must be on the disk. */
     void checkInside(String path) throws AccessDeniedException {
-        if (isOutside(path)) {
+        if (external(path, false) != null) {
             throw new AccessDeniedException(path);
+        }
+        if (path.contains("etc") || path.contains("dev")) {
+            materialize(path + "/..");
         }
     }
 
@@ -182,15 +299,21 @@ public final class SimFiles {
 
     /** Opens a file in one call. */
     OpenFile open(String path, OpenMode mode, int permissions) throws IOException {
+        ExternalFile external = external(path);
+        if (external != null) {
+            if (mode.writable() && (external instanceof RealFile || !external.attributes().allows(2))) {
+                throw new AccessDeniedException(path);
+            }
+            if (mode.opening().contains(Opening.NEW)) {
+                throw new FileAlreadyExistsException(path);
+            }
+            return new OpenFile(external.open(), path, mode);
+        }
         if (mode.writable()) {
             checkInside(path);
         }
-        ExternalFile external = external(path);
-        if (external != null) {
-            return new OpenFile(external.open(), path, mode);
-        }
         return call(() -> {
-            DiskFile file = tree.open(path, permissions, mode.opening().toArray(Opening[]::new));
+            DiskFile file = tree.open(path, permissions, mode.flags());
             if (file.isDirectory() && mode.writable()) {
                 throw new FileSystemException(path, null, "Is a directory");
             }
@@ -202,7 +325,7 @@ public final class SimFiles {
     }
 
     SimAttributes attributes(String path, boolean follows) throws IOException {
-        ExternalFile external = external(path);
+        ExternalFile external = external(path, follows);
         return external != null
                 ? external.attributes()
                 : new SimAttributes(this, Volume.DISK, call(() -> tree.attributes(path, follows)));
@@ -237,7 +360,10 @@ public final class SimFiles {
     }
 
     private String temporaryName(String prefix, String suffix) {
-        return prefix + Long.toUnsignedString(names.nextLong()) + suffix;
+        String number = Long.toUnsignedString(names.nextLong());
+        int room = NAME_MAX - number.length();
+        int kept = Math.min(prefix.length(), Math.max(3, room - suffix.length()));
+        return prefix.substring(0, kept) + number + suffix.substring(0, Math.min(suffix.length(), room - kept));
     }
 
     // Files that are mapped into memory.

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.file;
 
+import java.util.Objects;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
 import dev.ariadne.sim.disk.FileTree;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -11,37 +13,39 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The disk of a machine as the one file store that it has. */
+/** A file system of a machine. */
 final class Store extends FileStore {
     private final SimFiles files;
+    private final Volume volume;
 
-    Store(SimFiles files) {
+    Store(SimFiles files, Volume volume) {
+        this.volume = volume;
         this.files = files;
     }
 
     @Override
     public String name() {
-        return "/dev/sda";
+        return volume.device;
     }
 
     @Override
     public String type() {
-        return "ext4";
+        return volume.type;
     }
 
     @Override
     public boolean isReadOnly() {
-        return false;
+        return volume == Volume.INSTALLED;
     }
 
     @Override
     public long getTotalSpace() {
-        return FileTree.BYTES;
+        return volume == Volume.DISK ? FileTree.BYTES : 0;
     }
 
     @Override
     public long getUsableSpace() throws IOException {
-        return files.call(files.tree()::room);
+        return volume == Volume.DISK ? files.call(files.tree()::room) : 0;
     }
 
     @Override
@@ -51,17 +55,18 @@ final class Store extends FileStore {
 
     @Override
     public boolean supportsFileAttributeView(Class<? extends FileAttributeView> type) {
-        return List.of(BasicFileAttributeView.class, PosixFileAttributeView.class, FileOwnerAttributeView.class)
+        return List.of(BasicFileAttributeView.class, PosixFileAttributeView.class, FileOwnerAttributeView.class, UserDefinedFileAttributeView.class)
                 .contains(type);
     }
 
     @Override
     public boolean supportsFileAttributeView(String name) {
-        return List.of("basic", "posix", "unix", "owner").contains(name);
+        return List.of("basic", "posix", "unix", "owner", "user").contains(name);
     }
 
     @Override
     public <V extends FileStoreAttributeView> @Nullable V getFileStoreAttributeView(Class<V> type) {
+        Objects.requireNonNull(type);
         return null;
     }
 
@@ -73,5 +78,25 @@ final class Store extends FileStore {
             case "unallocatedSpace" -> getUnallocatedSpace();
             default -> throw new UnsupportedOperationException("'" + attribute + "' not recognized");
         };
+    }
+
+    @Override
+    public long getBlockSize() {
+        return SimAttributes.BLOCK_BYTES;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Store store && store.volume == volume;
+    }
+
+    @Override
+    public int hashCode() {
+        return (int) volume.number();
+    }
+
+    @Override
+    public String toString() {
+        return volume.mountPoint + " (" + volume.device + ")";
     }
 }

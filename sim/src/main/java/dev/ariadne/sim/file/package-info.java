@@ -7,7 +7,8 @@
  * there is {@link dev.ariadne.sim.file.OpenFile}, for {@code java.io.File} there is {@link dev.ariadne.sim.file.IoFiles}. Every call
  * goes through a {@link dev.ariadne.sim.file.DiskAccess}, which knows how the calling thread waits for the disk.
  *
- * <p>The program runs as the superuser of its machine, so permissions are remembered and forbid nothing.
+ * <p>The program runs as an ordinary user who owns all files on the disk. Real files of the JDK and the class path, and the virtual {@link
+ * dev.ariadne.sim.file.SystemFiles}, belong to root.
  */
 @NullMarked
 package dev.ariadne.sim.file;

@@ -1,5 +1,14 @@
 package dev.ariadne.sim.machine;
 
+import java.nio.file.FileSystemException;
+import java.util.stream.IntStream;
+import java.nio.channels.Channel;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.FileStore;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import dev.ariadne.sim.file.SystemFiles;
 import java.nio.channels.FileChannel;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
@@ -31,6 +40,7 @@ final class MachineFiles extends FileCalls {
     private static final int STANDARD = 3;
 
     private final Path workingDirectory;
+    private final String temporaryDirectory;
     private final SimFiles files;
     private final IoFiles io;
     private final FileSystemProvider provider;
@@ -44,11 +54,15 @@ final class MachineFiles extends FileCalls {
         String workingDirectory = SystemProperties.WORKING_DIRECTORY;
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
+        temporaryDirectory = machine.properties().getOrDefault("java.io.tmpdir", SimFiles.TEMPORARY);
+        List<StandardStream> streams = standard.stream().map(StandardStream.class::cast).toList();
+        SystemFiles system = LinuxFiles.of(machine, host, streams.get(1).sink(), streams.get(2).sink(), this::descriptors);
         files = new SimFiles(
-                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices(host));
+                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices(host), system, false);
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
-        for (FileHandle stream : standard) {
+        for (StandardStream stream : streams) {
+            stream.attach(files, open.isEmpty());
             open.put(open.size(), stream);
         }
     }
@@ -56,6 +70,11 @@ final class MachineFiles extends FileCalls {
     @Override
     public boolean isOutside(String path) {
         return files.isOutside(path);
+    }
+
+    /** Returns the names in {@code /proc/self/fd}: one for each open file, including the standard streams. */
+    private List<String> descriptors() {
+        return IntStream.range(0, files.openFiles()).mapToObj(String::valueOf).toList();
     }
 
     private int add(OpenFile file) {
@@ -164,9 +183,20 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public File createTemporary(String prefix, @Nullable String suffix, @Nullable File directory) throws IOException {
-        Path in = Path.of(directory == null ? SimFiles.TEMPORARY : directory.getPath());
-        return files.createTemporaryFile(in, prefix, suffix == null ? ".tmp" : suffix)
-                .toFile();
+        if (prefix.length() < 3) {
+            throw new IllegalArgumentException("Prefix string \"" + prefix + "\" too short: length must be at least 3");
+        }
+        String in = directory == null ? temporaryDirectory : directory.getPath();
+        String start = new File(prefix).getName();
+        String end = suffix == null ? ".tmp" : suffix;
+        if (end.contains("/") || (in + start + end).indexOf(0) >= 0) {
+            throw new IOException("Unable to create temporary file");
+        }
+        try {
+            return files.createTemporaryFile(Path.of(in), start, end).toFile();
+        } catch (FileSystemException e) {
+            throw new IOException(IoFiles.reason(e), e);
+        }
     }
 
     @Override
@@ -201,6 +231,9 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public Path real(Path path, LinkOption... options) throws IOException {
+        if (options.length > 0) {
+            return files.toRealPath(path, options);
+        }
         provider.checkAccess(path);
         return Path.of(io.canonicalize(path.toString()));
     }
@@ -227,5 +260,40 @@ final class MachineFiles extends FileCalls {
     @Override
     public Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException {
         return files.mapSegment(channel, mode, position, size, arena);
+    }
+
+    @Override
+    public Path temporaryDirectory() {
+        return Path.of(temporaryDirectory);
+    }
+
+    @Override
+    public WatchService newWatchService() {
+        return files.newWatchService();
+    }
+
+    @Override
+    public WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+        return files.register(path, watcher, events, modifiers);
+    }
+
+    @Override
+    public List<FileStore> stores() {
+        return files.stores();
+    }
+
+    @Override
+    public UserPrincipalLookupService accounts() {
+        return files.accounts();
+    }
+
+    @Override
+    public void ignoreInterrupts(Channel channel) {
+        SimFiles.ignoreInterrupts(channel);
+    }
+
+    @Override
+    public boolean peekIsDirectory(Path path) {
+        return files.peekIsDirectory(path.toString());
     }
 }

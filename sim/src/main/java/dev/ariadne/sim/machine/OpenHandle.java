@@ -71,4 +71,9 @@ record OpenHandle(OpenFile file) implements FileHandle {
     public void close() throws IOException {
         file.close();
     }
+
+    @Override
+    public boolean isRegular() {
+        return file.isRegular();
+    }
 }

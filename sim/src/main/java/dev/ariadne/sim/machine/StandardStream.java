@@ -1,5 +1,9 @@
 package dev.ariadne.sim.machine;
 
+import java.io.OutputStream;
+import dev.ariadne.sim.file.SimFiles;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.ariadne.sim.hook.FileHandle;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -7,6 +11,8 @@ import java.nio.channels.FileChannel;
 /** A standard stream of a process: from it there is nothing to read, and what is written ends up in the trace. */
 final class StandardStream implements FileHandle {
     private final Output output;
+
+    private @Nullable FileChannel channel;
 
     StandardStream(Output output) {
         this.output = output;
@@ -71,7 +77,16 @@ final class StandardStream implements FileHandle {
 
     @Override
     public FileChannel channel() {
-        throw new UnsupportedOperationException("a channel on a standard stream");
+        return Objects.requireNonNull(channel);
+    }
+
+    /** Creates the channel of this stream. */
+    void attach(SimFiles files, boolean isInput) {
+        channel = files.standardChannel(isInput ? null : output);
+    }
+
+    OutputStream sink() {
+        return output;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.file.SimFiles;
+import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
@@ -34,6 +36,11 @@ final class TestFiles {
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
             for (long at = 0; bytes.hasRemaining(); ) {
                 at += open.write(at, bytes);
+            }
+            Stamps stamps = tree.attributes(file.toString(), true).stamps();
+            if (stamps.modifiedMillis() == 0) { // the disk has no clock before the first boot, and zero means a missing file to java.io
+                long millis = SimFiles.INSTALLED_MILLIS;
+                tree.setStamps(file.toString(), true, new Stamps(millis, millis, millis, stamps.permissions()));
             }
             open.sync();
             syncDirectory(file);

@@ -16,6 +16,7 @@ final class FileRules {
         paths(rules);
         runtimeImage(rules);
         mappings(rules);
+        fileSystem(rules);
     }
 
     private static void streams(Rules rules) {
@@ -109,7 +110,7 @@ final class FileRules {
             "setReadable(ZZ)Z",
             "setExecutable(ZZ)Z"
         }) {
-            rules.answer("java/io/File." + method, "FileHooks." + name(method));
+            rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + name(method));
         }
         rules.answer(
                 "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;)Ljava/io/File;",
@@ -147,5 +148,27 @@ final class FileRules {
                 "java/nio/channels/FileChannel.map(Ljava/nio/channels/FileChannel$MapMode;JJLjava/lang/foreign/Arena;)"
                         + "Ljava/lang/foreign/MemorySegment;",
                 "MappingHooks.mapSegment");
+    }
+
+    /** The methods of the default file system that would reach the operating system without asking its provider. */
+    private static void fileSystem(Rules rules) {
+        String unix = "sun/nio/fs/UnixFileSystem.";
+        String linux = "sun/nio/fs/LinuxFileSystem.";
+        String nio = "Ljava/nio/file/";
+        rules.answer(linux + "newWatchService()" + nio + "WatchService;", "FileHooks.newWatchService");
+        rules.answer(linux + "supportedFileAttributeViews()Ljava/util/Set;", "FileHooks.supportedFileAttributeViews");
+        rules.answer(unix + "getFileStores()Ljava/lang/Iterable;", "FileHooks.getFileStores");
+        rules.answer(unix + "getUserPrincipalLookupService()" + nio + "attribute/UserPrincipalLookupService;", "FileHooks.getUserPrincipalLookupService");
+        rules.answer(
+                "sun/nio/fs/UnixPath.register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio + "WatchEvent$Modifier;)" + nio + "WatchKey;",
+                "FileHooks.register");
+        rules.returns("sun/nio/fs/UnixPath.toUri()Ljava/net/URI;", "FileHooks.toUri");
+        rules.answer("sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;", "FileHooks.probeContentType");
+        rules.read("java/nio/file/TempFileHelper.tmpdir", "FileHooks.temporaryDirectory");
+        rules.callWithin(
+                "java/nio/file/Files.readAllBytes(" + nio + "Path;)[B",
+                "java/nio/file/Files.newByteChannel(" + nio + "Path;[" + nio + "OpenOption;)Ljava/nio/channels/SeekableByteChannel;",
+                "FileHooks.newUninterruptibleChannel");
+        rules.search("java/nio/file/Files", "java/nio/file/TempFileHelper");
     }
 }

@@ -1,5 +1,12 @@
 package dev.ariadne.sim.hook;
 
+import java.util.List;
+import java.nio.channels.Channel;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.FileStore;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.FileNotFoundException;
@@ -83,4 +90,21 @@ public abstract class FileCalls {
 
     /** Maps a range of a file as a {@code MemorySegment} of an {@code Arena}. */
     public abstract Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException;
+
+    /** Returns {@code java.io.tmpdir} as it was when the process started. */
+    public abstract Path temporaryDirectory();
+
+    public abstract WatchService newWatchService();
+
+    public abstract WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException;
+
+    public abstract List<FileStore> stores();
+
+    public abstract UserPrincipalLookupService accounts();
+
+    /** Makes a simulated channel stay open when its thread is interrupted. */
+    public abstract void ignoreInterrupts(Channel channel);
+
+    /** Returns whether a path is a directory, without taking time. */
+    public abstract boolean peekIsDirectory(Path path);
 }

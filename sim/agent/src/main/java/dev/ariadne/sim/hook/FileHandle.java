@@ -36,4 +36,9 @@ public interface FileHandle {
     FileChannel channel();
 
     void close() throws IOException;
+
+    /** Returns false for a device or a standard stream. */
+    default boolean isRegular() {
+        return false;
+    }
 }

@@ -1,5 +1,18 @@
 package dev.ariadne.sim.hook;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.OpenOption;
+import java.nio.file.Files;
+import java.net.URI;
+import java.util.List;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.FileStore;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
 import java.io.File;
 import java.io.IOException;
@@ -11,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code java.io.File} and the default file system of {@code java.nio.file}. */
 public final class FileHooks {
+    private static final long PATH = Guest.UNSAFE.objectFieldOffset(File.class, "path");
     private static final int EXISTS = 1;
     private static final int REGULAR = 2;
     private static final int DIRECTORY = 4;
-    private static final int HIDDEN = 8;
     private static final int EXECUTE = 1;
     private static final int WRITE = 2;
     private static final int READ = 4;
@@ -31,7 +44,7 @@ public final class FileHooks {
 
     /** Returns whether the machine answers for a file. The JDK rejects a path with a NUL character without calling the operating system. */
     public static boolean isOurs(File file) {
-        return Guest.isHere() && file.getPath().indexOf(0) < 0;
+        return Guest.isHere() && ((String) Guest.UNSAFE.getReference(file, PATH)).indexOf(0) < 0;
     }
 
     // Looking.
@@ -53,7 +66,7 @@ public final class FileHooks {
     }
 
     public static boolean isHidden(File file) {
-        return has(file, HIDDEN);
+        return file.getName().startsWith(".");
     }
 
     public static boolean canRead(File file) {
@@ -119,10 +132,13 @@ public final class FileHooks {
     }
 
     public static boolean renameTo(File file, File to) {
-        return files().rename(file, to);
+        return isOurs(to) && files().rename(file, to);
     }
 
     public static boolean setLastModified(File file, long millis) {
+        if (millis < 0) {
+            throw new IllegalArgumentException("Negative time");
+        }
         return files().setLastModifiedTime(file, millis);
     }
 
@@ -171,5 +187,53 @@ public final class FileHooks {
         if (guest != null) {
             guest.files().forced(buffer);
         }
+    }
+
+    public static Path temporaryDirectory(Path real) {
+        return Guest.isHere() ? files().temporaryDirectory() : real;
+    }
+
+    public static WatchService newWatchService(Object fileSystem) {
+        return files().newWatchService();
+    }
+
+    public static WatchKey register(Object path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+        return files().register((Path) path, watcher, events, modifiers);
+    }
+
+    public static Iterable<FileStore> getFileStores(Object fileSystem) {
+        return files().stores();
+    }
+
+    public static UserPrincipalLookupService getUserPrincipalLookupService(Object fileSystem) {
+        return files().accounts();
+    }
+
+    public static Set<String> supportedFileAttributeViews(Object fileSystem) {
+        return Collections.unmodifiableSet(new LinkedHashSet<>(List.of("basic", "posix", "unix", "owner", "user")));
+    }
+
+    /** Corrects the trailing slash of a URI, which the JDK derives from the real file system. */
+    public static URI toUri(URI real, Object path) {
+        if (!Guest.isHere()) {
+            return real;
+        }
+        String text = real.toString();
+        boolean isDirectory = files().peekIsDirectory(files().absolute((Path) path));
+        return isDirectory == text.endsWith("/") ? real : URI.create(isDirectory ? text + "/" : text.substring(0, text.length() - 1));
+    }
+
+    /** Opens the channel of {@code Files.readAllBytes}, which an interrupt does not close. */
+    public static SeekableByteChannel newUninterruptibleChannel(Path path, OpenOption[] options) throws IOException {
+        SeekableByteChannel channel = Files.newByteChannel(path, options);
+        if (Guest.isHere()) {
+            files().ignoreInterrupts(channel);
+        }
+        return channel;
+    }
+
+    /** Replaces the lookup in {@code mime.types}, which a machine does not have. The JDK then uses its built-in table. */
+    public static @Nullable String probeContentType(Object detector, Path path) {
+        return null;
     }
 }

@@ -101,7 +101,9 @@ public final class StreamHooks {
         if (guest == null || guest.files().handle(number) == null) {
             return false;
         }
-        Descriptors.set(descriptor, -1);
+        if (descriptor != FileDescriptor.in && descriptor != FileDescriptor.out && descriptor != FileDescriptor.err) {
+            Descriptors.set(descriptor, -1); // the standard descriptors are shared with the real JVM
+        }
         guest.files().close(number);
         return true;
     }
@@ -158,7 +160,7 @@ public final class StreamHooks {
     }
 
     public static boolean isRegularFile(FileInputStream stream) {
-        return true;
+        return required(stream).isRegular();
     }
 
     public static FileChannel getChannel(FileInputStream stream) {

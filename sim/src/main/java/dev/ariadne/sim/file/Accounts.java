@@ -1,0 +1,35 @@
+package dev.ariadne.sim.file;
+
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+
+/** The users and groups of a machine: root, and the user that runs the program. */
+final class Accounts extends UserPrincipalLookupService {
+    static final Account ROOT = new Account("root", 0);
+    static final Account USER = new Account("ariadne", 1000);
+
+    /** A user, and the group with the same name and number. */
+    record Account(String getName, int id) implements GroupPrincipal {
+        @Override
+        public String toString() {
+            return getName;
+        }
+    }
+
+    @Override
+    public UserPrincipal lookupPrincipalByName(String name) throws UserPrincipalNotFoundException {
+        return lookupPrincipalByGroupName(name);
+    }
+
+    @Override
+    public GroupPrincipal lookupPrincipalByGroupName(String name) throws UserPrincipalNotFoundException {
+        for (Account account : new Account[] {ROOT, USER}) {
+            if (name.equals(account.getName) || name.equals(String.valueOf(account.id))) {
+                return account;
+            }
+        }
+        throw new UserPrincipalNotFoundException(name);
+    }
+}

@@ -1,0 +1,176 @@
+package programs;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
+import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Task;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The files of a machine behave like those of a small Linux host. */
+class LinuxFilesTest {
+    private final List<String> seen = new ArrayList<>();
+    private boolean isDone;
+
+    private void run(Sim sim, Machine machine, Task task) {
+        machine.run(() -> {
+            task.run();
+            isDone = true;
+        });
+        sim.runFor(Duration.ofSeconds(5));
+        assertThat(isDone).isTrue();
+    }
+
+    @SimTest(seeds = 2)
+    void files_of_the_jdk_are_readable_and_have_fixed_attributes(Sim sim) {
+        run(sim, sim.machine("one"), () -> {
+            Path release = Path.of(System.getProperty("java.home"), "release");
+            assertThat(Files.readString(release)).contains("JAVA_VERSION");
+            try (FileInputStream in = new FileInputStream(release.toFile())) {
+                int first = in.read();
+                assertThat(in.getChannel().position()).isEqualTo(1);
+                assertThat((int) in.getChannel().map(MapMode.READ_ONLY, 0, 1).get()).isEqualTo(first);
+            }
+            assertThat(Files.getLastModifiedTime(release)).hasToString("2025-12-31T00:00:00Z");
+            assertThat(release.getParent().toFile().list()).isSorted();
+            assertThrows(AccessDeniedException.class, () -> Files.writeString(release, ""));
+            try (FileSystem jar = FileSystems.newFileSystem(release.resolveSibling("lib/jrt-fs.jar"))) {
+                assertThat(Files.readString(jar.getPath("META-INF/MANIFEST.MF"))).contains("Manifest-Version");
+            }
+            Path object = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base/java/lang/Object.class");
+            assertThat(Files.readAllBytes(object)).isNotEmpty();
+            assertThat(Files.getLastModifiedTime(object)).hasToString("2025-12-31T00:00:00Z");
+        });
+    }
+
+    @SimTest(seeds = 1)
+    void virtual_files_describe_the_machine_and_stay_off_its_disk(Sim sim) {
+        Machine machine = sim.machine("one");
+        sim.machine("two");
+        machine.onPrint(seen::add);
+        run(sim, machine, () -> {
+            assertThat(Files.readString(Path.of("/etc/hosts"))).contains("localhost", "10.0.0.2\ttwo");
+            assertThat(Files.readString(Path.of("/proc/meminfo"))).contains("4194304 kB");
+            assertThat(Files.readString(Path.of("/proc/self/stat")).split(" ")).hasSize(52);
+            assertThat(new File("/proc/self").getCanonicalFile().getName()).containsOnlyDigits();
+            assertThat(new File("/proc/self/fd").list()).hasSize(3);
+            assertThat(Files.readString(Path.of("/proc/mounts"))).contains("ext4");
+            try (FileInputStream random = new FileInputStream("/dev/urandom")) {
+                assertThat(random.readNBytes(16)).hasSize(16).isNotEqualTo(new byte[16]);
+            }
+            assertThat(Files.readAllBytes(Files.writeString(Path.of("/dev/null"), "gone"))).isEmpty();
+            assertThrows(AccessDeniedException.class, () -> Files.writeString(Path.of("/etc/hosts"), ""));
+            new FileOutputStream(FileDescriptor.out).getChannel().write(ByteBuffer.wrap(new byte[] {'a', '\n'}));
+        });
+        assertThat(seen).containsExactly("a");
+        assertThat(machine.list("/")).containsExactly("tmp");
+    }
+
+    @SimTest(seeds = 1)
+    void a_file_written_by_the_test_hides_the_virtual_file(Sim sim) {
+        Machine machine = sim.machine("one");
+        machine.write("/etc/hosts", "mine");
+        run(sim, machine, () -> {
+            assertThat(Files.readString(Path.of("/etc/hosts"))).isEqualTo("mine");
+            assertThat(new File("/etc").list()).contains("hosts", "resolv.conf");
+        });
+    }
+
+    @SimTest(seeds = 1)
+    void permissions_bind_the_owner(Sim sim) {
+        run(sim, sim.machine("one"), () -> {
+            Path directory = Files.createDirectories(Path.of("/etc/app"));
+            Path file = Files.writeString(directory.resolve("a"), "x");
+            assertThat(directory.toFile().setReadOnly()).isTrue();
+            assertThrows(AccessDeniedException.class, () -> Files.delete(file));
+            assertThat(file.toFile().setReadable(false)).isTrue();
+            assertThrows(AccessDeniedException.class, () -> Files.readString(file));
+            assertThat(directory.toFile().setExecutable(false)).isTrue();
+            assertThrows(AccessDeniedException.class, () -> Files.size(file));
+        });
+    }
+
+    @SimTest(seeds = 3)
+    void a_watch_service_reports_changes_made_by_the_test(Sim sim) {
+        Machine machine = sim.machine("one");
+        sim.after(Duration.ofSeconds(1), () -> machine.write("/tmp/a", "x"));
+        sim.after(Duration.ofSeconds(2), () -> machine.delete("/tmp/a"));
+        run(sim, machine, () -> {
+            try (WatchService watcher = FileSystems.getDefault().newWatchService()) {
+                Path.of("/tmp").register(watcher, ENTRY_CREATE, ENTRY_DELETE);
+                while (seen.size() < 2) {
+                    WatchKey key = watcher.take();
+                    key.pollEvents().forEach(event -> seen.add(event.kind() + " " + event.context()));
+                    key.reset();
+                }
+            }
+        });
+        assertThat(seen).containsExactly("ENTRY_CREATE a", "ENTRY_DELETE a");
+    }
+
+    @SimTest(seeds = 3)
+    void an_asynchronous_channel_reads_what_it_wrote(Sim sim) {
+        run(sim, sim.machine("one"), () -> {
+            try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
+                assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get()).isEqualTo(1);
+                assertThat(channel.read(ByteBuffer.allocate(8), 0).get()).isEqualTo(4);
+            }
+        });
+    }
+
+    @SimTest(seeds = 8)
+    void forced_pages_of_a_large_sparse_file_survive_a_power_failure(Sim sim) {
+        Machine machine = sim.machine("one");
+        machine.run(this::storeOrCheck);
+        sim.runFor(Duration.ofSeconds(1));
+        machine.powerOff();
+        machine.start();
+        sim.runFor(Duration.ofSeconds(5));
+        assertThat(seen).containsExactly("stored", "found 7");
+    }
+
+    private void storeOrCheck() throws IOException, InterruptedException {
+        long far = 100L << 30;
+        try (FileChannel channel = FileChannel.open(Path.of("/data"), CREATE, READ, WRITE)) {
+            MappedByteBuffer whole = channel.map(MapMode.READ_WRITE, far, 16_384);
+            if (!seen.isEmpty()) {
+                seen.add("found " + whole.get(5000));
+                return;
+            }
+            MappedByteBuffer part = channel.map(MapMode.READ_WRITE, far + 5000, 10);
+            part.put(0, (byte) 7);
+            assertThat(whole.get(5000)).isEqualTo((byte) 7);
+            whole.slice(4096, 4096).force();
+            whole.put(12_000, (byte) 8);
+            seen.add("stored");
+            Thread.sleep(2_000);
+        }
+    }
+}
