@@ -85,7 +85,8 @@ class JunitFeaturesTest {
     void constructor_and_method_receive_parameters(@TempDir Path directory) throws IOException {
         assertSimulated();
         assertThat(className).isEqualTo("JunitFeaturesTest");
-        assertThat(Files.readString(Files.writeString(directory.resolve("a"), "text"))).isEqualTo("text");
+        assertThat(Files.readString(Files.writeString(directory.resolve("a"), "text")))
+                .isEqualTo("text");
     }
 
     @Test
@@ -121,7 +122,8 @@ class JunitFeaturesTest {
     @SimTest(seeds = 2)
     void each_argument_runs_all_seeds(int count, Sim sim, @TempDir Path directory) {
         assertThat(directory).isEmptyDirectory();
-        assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(getClass().getClassLoader());
+        assertThat(Thread.currentThread().getContextClassLoader())
+                .isSameAs(getClass().getClassLoader());
         List<Integer> started = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             sim.machine("node" + i).run(() -> started.add(0));

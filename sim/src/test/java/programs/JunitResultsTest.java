@@ -49,7 +49,9 @@ class JunitResultsTest {
         assertThat(run("factory"))
                 .satisfiesExactly(
                         first -> assertThat(first).isEqualTo("SUCCESSFUL simulated: "),
-                        second -> assertThat(second).startsWith("FAILED broken: with seed 1: ").contains("planted", "story: "),
+                        second -> assertThat(second)
+                                .startsWith("FAILED broken: with seed 1: ")
+                                .contains("planted", "story: "),
                         third -> assertThat(third).startsWith("ABORTED skipped"));
     }
 
@@ -155,7 +157,9 @@ class JunitResultsTest {
         @OnMachine
         List<DynamicNode> factory() {
             return List.of(
-                    dynamicTest("simulated", () -> assertThat(System.getProperty("user.name")).isEqualTo("ariadne")),
+                    dynamicTest(
+                            "simulated",
+                            () -> assertThat(System.getProperty("user.name")).isEqualTo("ariadne")),
                     dynamicContainer("group", List.of(dynamicTest("broken", () -> {
                         throw new AssertionError("planted");
                     }))),
@@ -223,7 +227,9 @@ class JunitResultsTest {
 class HiddenUse {
     @SimTest(seeds = 2)
     void calls_a_helper_by_reflection(Sim sim) throws ReflectiveOperationException {
-        Class.forName("programs.JunitResultsTest$Helper").getMethod("start", Sim.class).invoke(null, sim);
+        Class.forName("programs.JunitResultsTest$Helper")
+                .getMethod("start", Sim.class)
+                .invoke(null, sim);
         sim.runFor(Duration.ofSeconds(1));
     }
 }

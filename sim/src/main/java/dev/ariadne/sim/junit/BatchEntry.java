@@ -55,7 +55,9 @@ final class BatchEntry {
 
     /** Returns the seeds that failed; none if the batch was interrupted or rejected. Runs the batch if JUnit did not select its entry. */
     synchronized List<SeedFailure> failures() {
-        return played == null && (isStarted || seeds.isEmpty()) ? List.of() : played().report().failures();
+        return played == null && (isStarted || seeds.isEmpty())
+                ? List.of()
+                : played().report().failures();
     }
 
     private synchronized SeedPlayer.Played played() {
@@ -98,7 +100,8 @@ final class BatchEntry {
                         ? "nothing found in " + (done.seeds() - outcomes.skipped()) + " seeds"
                         : failures.size() + " of " + done.seeds() + " seeds failed: " + named(failures));
         if (outcomes.skipped() > 0) {
-            lines.add("seeds skipped: " + outcomes.skipped() + " (" + outcomes.firstAssumption().getMessage() + ")");
+            lines.add("seeds skipped: " + outcomes.skipped() + " ("
+                    + outcomes.firstAssumption().getMessage() + ")");
         }
         if (done.seeds() < seeds.size()) {
             lines.add("given up, " + (seeds.size() - done.seeds()) + " seeds were not run");

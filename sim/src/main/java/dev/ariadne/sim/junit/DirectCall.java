@@ -43,7 +43,9 @@ final class DirectCall {
             Constructor<?> constructor = level.constructor();
             Object made = instance == null ? constructor.newInstance() : constructor.newInstance(instance);
             level.before().forEach(method -> before.add(new Call(made, method)));
-            after.addAll(0, level.after().stream().map(method -> new Call(made, method)).toList());
+            after.addAll(
+                    0,
+                    level.after().stream().map(method -> new Call(made, method)).toList());
             instance = made;
         }
         Object innermost = instance;
@@ -60,7 +62,8 @@ final class DirectCall {
         public void close() {
             if (!calls.isEmpty()) {
                 try (TearDown ignored = new TearDown(calls.subList(1, calls.size()))) {
-                    ReflectionSupport.invokeMethod(calls.get(0).method(), calls.get(0).instance());
+                    ReflectionSupport.invokeMethod(
+                            calls.get(0).method(), calls.get(0).instance());
                 }
             }
         }

@@ -93,7 +93,9 @@ final class NestedJupiter {
     private record OuterParameters(ExtensionContext outer, boolean isOnMachine) implements ConfigurationParameters {
         @Override
         public Optional<String> get(String key) {
-            return isOnMachine ? SimThread.simulate(() -> outer.getConfigurationParameter(key)) : outer.getConfigurationParameter(key);
+            return isOnMachine
+                    ? SimThread.simulate(() -> outer.getConfigurationParameter(key))
+                    : outer.getConfigurationParameter(key);
         }
 
         @Override

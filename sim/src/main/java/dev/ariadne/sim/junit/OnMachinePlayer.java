@@ -38,7 +38,8 @@ final class OnMachinePlayer {
         name = Stories.nameOf(context);
         settings = nearest(context, OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
-            throw new BadSettingException(name + ": @OnMachine needs at least one seed, and its limits must be positive");
+            throw new BadSettingException(
+                    name + ": @OnMachine needs at least one seed, and its limits must be positive");
         }
         long timeout = nearest(context, Timeout.class)
                 .map(limit -> limit.unit().toSeconds(limit.value()))
@@ -101,7 +102,8 @@ final class OnMachinePlayer {
         }
         boolean isSame = again.failure != null && failure.violation().equals(again.failure.violation());
         List<String> lines = new ArrayList<>();
-        lines.add((isSame ? "story: " : "not deterministic, so this is another story: ") + stories.pathOf(seed + ".trace"));
+        lines.add((isSame ? "story: " : "not deterministic, so this is another story: ")
+                + stories.pathOf(seed + ".trace"));
         Sim traced = again.sim;
         if (traced != null) {
             stories.write(seed + ".html", new ReplayedRun(traced, chronicle).page(name));
@@ -121,9 +123,12 @@ final class OnMachinePlayer {
         Run(long seed, Trace trace, Duration limit, Batch.Listener listener) {
             Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
             Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-            failure = Batch.runOnce(run -> simulate(run, atMost), seed, budget, trace, limit, listener).failures().stream()
-                    .findFirst()
-                    .orElse(null);
+            failure =
+                    Batch.runOnce(run -> simulate(run, atMost), seed, budget, trace, limit, listener)
+                            .failures()
+                            .stream()
+                            .findFirst()
+                            .orElse(null);
         }
 
         private void simulate(Sim run, Duration atMost) {

@@ -39,7 +39,8 @@ final class OuterRegistry {
                 return false; // JUnit 5.10 exposes only the parent's registry, which other tests use too
             }
             Object registry = field(invoker, "extensionRegistry").get(invoker);
-            Method register = registry.getClass().getMethod("registerSyntheticExtension", Extension.class, Object.class);
+            Method register =
+                    registry.getClass().getMethod("registerSyntheticExtension", Extension.class, Object.class);
             List<?> all = (List<?>)
                     registry.getClass().getMethod("getExtensions", Class.class).invoke(registry, Extension.class);
             List<Object> kept = new ArrayList<>(List.of(new UnusedArguments()));

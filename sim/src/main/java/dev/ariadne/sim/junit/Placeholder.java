@@ -56,7 +56,8 @@ abstract class Placeholder implements ExecutionCondition, TestInstancePreConstru
 
     private static void blank(ExtensionContext context) {
         if (OuterRegistry.removeCallbacks(context)) {
-            context.getStore(NAMESPACE).put(IS_BLANK + context.getRequiredTestClass().getName(), true);
+            context.getStore(NAMESPACE)
+                    .put(IS_BLANK + context.getRequiredTestClass().getName(), true);
         }
     }
 

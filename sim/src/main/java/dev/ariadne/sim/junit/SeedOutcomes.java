@@ -24,7 +24,8 @@ final class SeedOutcomes implements Batch.Listener {
         if (thrown instanceof TestAbortedException aborted) {
             return aborted;
         }
-        boolean isOfJunit4 = thrown != null && thrown.getClass().getName().equals("org.junit.AssumptionViolatedException");
+        boolean isOfJunit4 =
+                thrown != null && thrown.getClass().getName().equals("org.junit.AssumptionViolatedException");
         return isOfJunit4 ? new TestAbortedException(String.valueOf(thrown), thrown) : null;
     }
 

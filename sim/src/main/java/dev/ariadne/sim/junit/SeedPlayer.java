@@ -306,9 +306,7 @@ final class SeedPlayer {
                     hang,
                     () -> {
                         Trace trace = new Trace(story::add, chronicle);
-                        return plan == null
-                                ? Sim.play(run, seed, budget, trace)
-                                : Sim.play(run, plan, budget, trace);
+                        return plan == null ? Sim.play(run, seed, budget, trace) : Sim.play(run, plan, budget, trace);
                     },
                     () -> again(seed));
         } catch (IOException e) {

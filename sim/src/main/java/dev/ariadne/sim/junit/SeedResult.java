@@ -14,8 +14,7 @@ import org.junit.jupiter.api.function.Executable;
  * One result as JUnit shows it. JUnit's own call of the test method is skipped: the method is called once for every seed, each time
  * with a {@link Sim} and an instance of its own.
  */
-record SeedResult(String name, Executable play)
-        implements TestTemplateInvocationContext, InvocationInterceptor {
+record SeedResult(String name, Executable play) implements TestTemplateInvocationContext, InvocationInterceptor {
     @Override
     public String getDisplayName(int invocationIndex) {
         return name;

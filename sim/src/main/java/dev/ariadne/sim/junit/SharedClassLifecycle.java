@@ -26,7 +26,8 @@ public final class SharedClassLifecycle implements InvocationInterceptor {
     static Map<String, String> settings(ExtensionContext outer) {
         String include = "junit.jupiter.extensions.autodetection.include";
         String included = outer.getConfigurationParameter(include).orElse("*");
-        return Map.of(NestedJupiter.AUTODETECTION, "true", include, included + "," + SharedClassLifecycle.class.getName());
+        return Map.of(
+                NestedJupiter.AUTODETECTION, "true", include, included + "," + SharedClassLifecycle.class.getName());
     }
 
     /**

@@ -36,7 +36,9 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
             throw rejected(context, "a @SimTest must have a parameter of type Sim");
         }
         if (AnnotationSupport.isAnnotated(method, OnMachine.class)) {
-            throw rejected(context, "a @SimTest controls its own machines and cannot run on one; remove @OnMachine or @SimTest");
+            throw rejected(
+                    context,
+                    "a @SimTest controls its own machines and cannot run on one; remove @OnMachine or @SimTest");
         }
         if (TestShape.has(method, "ParameterizedTest") && parameters.get(0) == Sim.class) {
             throw rejected(context, "in a @ParameterizedTest, Sim must follow the parameters that the source supplies");
@@ -78,8 +80,10 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
     @Override
     public <T> T interceptTestFactoryMethod(
             Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) {
-        throw rejected(context, "a @TestFactory cannot be a @SimTest, because its tests would share one run;"
-                + " use @ParameterizedTest with @SimTest, or @TestFactory with @OnMachine");
+        throw rejected(
+                context,
+                "a @TestFactory cannot be a @SimTest, because its tests would share one run;"
+                        + " use @ParameterizedTest with @SimTest, or @TestFactory with @OnMachine");
     }
 
     @Override
@@ -87,7 +91,8 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
         if (NestedJupiter.contains(context)) {
-            Sim sim = (Sim) call.getArguments().get(List.of(call.getExecutable().getParameterTypes()).indexOf(Sim.class));
+            Sim sim = (Sim) call.getArguments()
+                    .get(List.of(call.getExecutable().getParameterTypes()).indexOf(Sim.class));
             UnfinishedWork.checkAfter(sim, invocation::proceed);
         } else if (hasOtherTemplate(call.getExecutable())) {
             invocation.skip();

@@ -131,8 +131,8 @@ final class SimTestRun implements Simulation {
     private void runNested(Sim sim, boolean skipsClassLifecycle) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
-        NestedJupiter jupiter =
-                new NestedJupiter(context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of(), false);
+        NestedJupiter jupiter = new NestedJupiter(
+                context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of(), false);
         if (skipsClassLifecycle) {
             thread.setContextClassLoader(SharedClassLifecycle.loader(loader, detectsExtensions));
         }

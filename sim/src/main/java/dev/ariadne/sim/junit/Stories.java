@@ -21,10 +21,13 @@ final class Stories {
 
     /** Returns {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized. */
     static String nameOf(ExtensionContext context) {
-        String invocations = INVOCATION.matcher(context.getUniqueId()).results()
+        String invocations = INVOCATION
+                .matcher(context.getUniqueId())
+                .results()
                 .map(number -> "-" + number.group(1))
                 .collect(Collectors.joining());
-        return ReplayLine.nameOf(context.getRequiredTestClass()) + "." + context.getRequiredTestMethod().getName() + invocations;
+        return ReplayLine.nameOf(context.getRequiredTestClass()) + "."
+                + context.getRequiredTestMethod().getName() + invocations;
     }
 
     /** Deletes what an earlier batch left. */

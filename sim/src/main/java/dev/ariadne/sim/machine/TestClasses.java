@@ -63,7 +63,8 @@ public final class TestClasses implements AutoCloseable {
 
     /** Returns the loader of these classes. */
     public ClassLoader loader() {
-        // An implicit conversion would make the verifier load the hooks before the agent has put them on the boot class path.
+        // An implicit conversion would make the verifier load the hooks before the agent has put them on the boot class
+        // path.
         return ClassLoader.class.cast(space);
     }
 

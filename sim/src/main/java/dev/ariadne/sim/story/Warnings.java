@@ -43,7 +43,8 @@ public final class Warnings {
     private static Map<String, List<String>> kinds(List<String> warnings) {
         Map<String, List<String>> kinds = new LinkedHashMap<>();
         for (String warning : warnings) {
-            String kind = NUMBERS.matcher(warning.lines().findFirst().orElse("")).replaceAll("#");
+            String kind =
+                    NUMBERS.matcher(warning.lines().findFirst().orElse("")).replaceAll("#");
             kinds.computeIfAbsent(kind, any -> new ArrayList<>()).add(warning);
         }
         return kinds;

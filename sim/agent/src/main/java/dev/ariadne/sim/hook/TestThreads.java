@@ -115,7 +115,9 @@ public final class TestThreads {
             return false;
         }
         String method = stack[0].getMethodName();
-        return method.startsWith("sleep") || method.startsWith("wait") || stack[0].getClassName().startsWith("sun.nio.ch.");
+        return method.startsWith("sleep")
+                || method.startsWith("wait")
+                || stack[0].getClassName().startsWith("sun.nio.ch.");
     }
 
     /** Returns the real threads of a run that are active outside the simulation, other than daemon threads. */
