@@ -45,7 +45,18 @@ import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.KeyGenerator;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.logging.LogManager;
+import javax.management.MBeanServerFactory;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXConnectorServer;
+import javax.management.remote.JMXConnectorServerFactory;
+import javax.management.remote.JMXServiceURL;
+import javax.naming.InitialContext;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 /** Prints the JDK's static state and then changes it, so that a process which inherits any of the state prints something else. */
 public final class StaticStateCases {
@@ -65,11 +76,12 @@ public final class StaticStateCases {
         }
     }
 
-    /** @param arguments {@code settings}, {@code random} or {@code services} */
+    /** @param arguments {@code settings}, {@code random}, {@code manager} or {@code services} */
     public static void main(String[] arguments) throws Exception {
         switch (arguments[0]) {
             case "settings" -> settings();
             case "random" -> random();
+            case "manager" -> tell("manager", StaticStateCases::installSecurityManager);
             default -> services();
         }
         System.out.println("done");
@@ -117,6 +129,12 @@ public final class StaticStateCases {
         tell("seeded", seeded::nextLong);
     }
 
+    @SuppressWarnings("removal")
+    private static String installSecurityManager() {
+        System.setSecurityManager(new SecurityManager());
+        return "installed";
+    }
+
     private static void random() {
         tell("uid", UID::new);
         tell("uuid", UUID::randomUUID);
@@ -161,6 +179,24 @@ public final class StaticStateCases {
         });
         tell("time", () -> ZonedDateTime.now(ZoneId.of("Europe/Paris"))
                 .format(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL)));
+        tell("client hello", () -> {
+            SSLEngine engine = SSLContext.getDefault().createSSLEngine("server", 443);
+            engine.setUseClientMode(true);
+            ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+            engine.wrap(ByteBuffer.allocate(0), hello);
+            return hello.flip().hashCode();
+        });
+        tell("naming", () -> new InitialContext().composeName("name", ""));
+        tell("beans", () -> Introspector.getBeanInfo(Timer.class).getMethodDescriptors().length);
+        tell("connector", () -> {
+            JMXConnectorServer connector = JMXConnectorServerFactory.newJMXConnectorServer(
+                    new JMXServiceURL("service:jmx:rmi://localhost"), null, MBeanServerFactory.newMBeanServer());
+            connector.start();
+            try (JMXConnector client = JMXConnectorFactory.connect(connector.getAddress())) {
+                return client.getConnectionId() + client.getMBeanServerConnection().getMBeanCount();
+            }
+        });
+        tell("loggers", () -> Collections.list(LogManager.getLogManager().getLoggerNames()));
         System.getLogger("cases").log(System.Logger.Level.INFO, "logged");
         tell("clock", System::nanoTime);
     }

@@ -66,6 +66,17 @@ class FreshProcessTest {
                 .contains("locale: de_CH");
     }
 
+    @Test
+    void a_process_cannot_install_a_security_manager() {
+        List<String> lines = new ArrayList<>();
+        Sim played = play("manager", Map.of(), lines);
+        if (Runtime.version().feature() < 18) {
+            assertThat(String.valueOf(played.violation())).contains("System.setSecurityManager");
+        } else {
+            assertThat(lines).anyMatch(line -> line.contains("UnsupportedOperationException"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"random", "services"})
     void a_seed_prints_the_same_in_its_first_and_second_run(String cases) {
@@ -76,7 +87,12 @@ class FreshProcessTest {
 
     private static List<String> run(String cases, Map<String, String> properties) {
         List<String> lines = new ArrayList<>();
-        Sim played = Sim.play(
+        assertThat(play(cases, properties, lines).violation()).as("%s", lines).isNull();
+        return lines;
+    }
+
+    private static Sim play(String cases, Map<String, String> properties, List<String> lines) {
+        return Sim.play(
                 sim -> {
                     Machine machine = sim.machine("box").onPrint(lines::add);
                     properties.forEach(machine::property);
@@ -86,7 +102,5 @@ class FreshProcessTest {
                 1,
                 Budget.USUAL,
                 new Trace());
-        assertThat(played.violation()).as("%s", lines).isNull();
-        return lines;
     }
 }

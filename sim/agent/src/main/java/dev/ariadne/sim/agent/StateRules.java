@@ -22,9 +22,9 @@ final class StateRules {
                 "com/sun/security/sasl/*",
                 "java/beans/*",
                 "java/lang/Math",
+                "java/lang/ProcessBuilder",
                 "java/lang/StrictMath",
-                "java/nio/file/TempFileHelper*",
-                "jdk/internal/logger/DefaultLoggerFinder*");
+                "java/nio/file/TempFileHelper*");
         // The default context is accessed through a VarHandle, which field rewriting does not see.
         String context = "Ljavax/net/ssl/SSLContext;";
         rules.answer("javax/net/ssl/SSLContext.getDefault()" + context, "SecurityHooks.getDefault");
@@ -34,6 +34,13 @@ final class StateRules {
                 "sun/security/jca/ProviderConfig.getProvider()Ljava/security/Provider;"));
         // So is the logger of security events, which machines therefore do not log.
         rules.answer("jdk/internal/event/EventHelper.isLoggingSecurity()Z", "SecurityHooks.logsEvents");
+        rules.answer(
+                "java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V",
+                "SecurityHooks.setSecurityManager");
+        // All processes share the standard levels, and only the first one would load their localized names.
+        rules.outsideIf(
+                "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
+                "StaticHooks.isStandardLevel");
         entropy(rules);
     }
 
@@ -91,9 +98,8 @@ final class StateRules {
         statics.supplied("java/util/logging/LogManager.manager");
         statics.fields("java/util/logging/LogRecord.globalSequenceNumber", "sun/util/logging/PlatformLogger.loggers");
         statics.classes(
-                "java/util/logging/FileHandler",
-                "java/util/logging/Level$KnownLevel",
-                "jdk/internal/logger/DefaultLoggerFinder$SharedLoggers");
+                "java/lang/System$LoggerFinder", "java/util/logging/FileHandler", "java/util/logging/Level$KnownLevel");
+        statics.packages("jdk/internal/logger");
     }
 
     private static void security(ProcessStatics statics) {
@@ -125,6 +131,11 @@ final class StateRules {
                 "sun/security/provider/AbstractDrbg$SeederHolder",
                 "sun/security/provider/ParameterCache",
                 "sun/security/provider/SecureRandom$SeederHolder",
+                "sun/security/ssl/SSLAlgorithmConstraints",
+                "sun/security/ssl/SSLConfiguration",
+                "sun/security/ssl/SSLContextImpl$AbstractTLSContext",
+                "sun/security/ssl/SSLContextImpl$TLS12Context",
+                "sun/security/ssl/SSLContextImpl$TLS13Context",
                 "sun/security/ssl/SSLContextImpl$CustomizedDTLSContext",
                 "sun/security/ssl/SSLContextImpl$CustomizedSSLProtocols",
                 "sun/security/ssl/SSLContextImpl$CustomizedTLSContext",
@@ -156,6 +167,8 @@ final class StateRules {
                 "sun/net/www/protocol/jar/JarFileFactory.urlCache");
         statics.classes(
                 "java/net/URLConnection",
+                "jdk/internal/net/http/ConnectionPool",
+                "jdk/internal/net/http/common/Utils",
                 "sun/net/www/http/HttpClient",
                 "sun/net/www/http/KeepAliveCache",
                 "sun/net/www/http/KeepAliveStream",

@@ -6,7 +6,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each process its own default {@link SSLContext}, and with it its own caches of TLS sessions. */
+/** Keeps the security settings that are not plain static fields, such as the default {@link SSLContext}, within one process. */
 public final class SecurityHooks {
     private static final String KEY = "javax/net/ssl/SSLContext.defaultContext";
 
@@ -25,6 +25,20 @@ public final class SecurityHooks {
 
     public static void setDefault(Object context) {
         statics().put(KEY, Objects.requireNonNull(context));
+    }
+
+    /** Keeps a process from installing a security manager, which would apply to the whole JVM. */
+    @SuppressWarnings("removal")
+    public static void setSecurityManager(@Nullable SecurityManager manager) {
+        Guest guest = Objects.requireNonNull(Guest.current());
+        int feature = Runtime.version().feature();
+        String setting = guest.properties().getProperty("java.security.manager", feature < 18 ? "allow" : "disallow");
+        if (feature >= 24 || setting.equals("disallow")) {
+            throw new UnsupportedOperationException("Setting a Security Manager is not supported");
+        }
+        if (manager != null) {
+            throw guest.refuse("System.setSecurityManager", "Run the program without a security manager.");
+        }
     }
 
     public static boolean logsEvents() {

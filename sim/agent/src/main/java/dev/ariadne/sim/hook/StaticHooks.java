@@ -2,6 +2,8 @@ package dev.ariadne.sim.hook;
 
 import java.net.HttpURLConnection;
 import java.security.Security;
+import java.util.Locale;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,11 @@ public final class StaticHooks {
 
     public static void put(double value, int slot) {
         put(Double.doubleToRawLongBits(value), slot);
+    }
+
+    /** Returns whether a log level takes its localized name from the JDK's own resource bundle. */
+    public static boolean isStandardLevel(Level level, Locale locale) {
+        return level.getClass() == Level.class && Level.INFO.getResourceBundleName().equals(level.getResourceBundleName());
     }
 
     /** Returns the process's value of a per-process field, written {@code java/net/URL.factory}, or else the real value. */
