@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -89,9 +88,6 @@ final class MachineProcess implements Booted, ThreadOwner {
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
         properties = SystemProperties.of(body.command(), machine.properties());
         environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
-        for (String locale : List.of("defaultLocale", "defaultDisplayLocale", "defaultFormatLocale")) {
-            statics.put("java/util/Locale." + locale, Locale.US);
-        }
         Output standard = new Output(host, "out", machine::printed);
         Output errors = new Output(host, "err", machine::printed);
         out = standard.print();

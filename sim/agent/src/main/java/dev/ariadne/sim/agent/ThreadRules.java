@@ -81,6 +81,11 @@ final class ThreadRules {
     private static void groups(Rules rules) {
         rules.answer("java/lang/Thread.getAllThreads()[Ljava/lang/Thread;", "ThreadGroupHooks.platformThreads");
         rules.returns("java/lang/Thread.getThreadGroup()Ljava/lang/ThreadGroup;", "ThreadGroupHooks.groupOf");
+        String worker = "java/util/concurrent/ForkJoinWorkerThread";
+        for (String type : List.of("java/lang/Thread", worker, worker + "$InnocuousForkJoinWorkerThread")) {
+            rules.callWithin(
+                    type, "java/lang/ClassLoader.getSystemClassLoader()Ljava/lang/ClassLoader;", "ThreadHooks.systemLoader");
+        }
         rules.search("jdk/internal/misc/InnocuousThread");
         for (String field : List.of(
                 "java/lang/Thread$Constants.VTHREAD_GROUP",

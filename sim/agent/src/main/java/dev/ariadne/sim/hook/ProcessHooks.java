@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook;
 
 import java.io.IOException;
+import java.security.Policy;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("DoNotCallSuggester") // the JDK calls them
 public final class ProcessHooks {
     private static final long MILLI = 1_000_000;
+    private static final String POLICY = "java/security/Policy.policyInfo";
 
     private ProcessHooks() {}
 
@@ -64,6 +66,18 @@ public final class ProcessHooks {
         if (manager != null) {
             throw guest().refuse("java.lang.System.setSecurityManager", "Run the program without a security manager.");
         }
+    }
+
+    /** Keeps a security policy in the process. It has no effect, because a process cannot have a security manager. */
+    @SuppressWarnings("removal")
+    public static void setPolicy(@Nullable Policy policy) {
+        guest().statics().put(POLICY, policy);
+    }
+
+    @SuppressWarnings("removal")
+    public static Policy getPolicy(Policy real) {
+        Guest guest = Guest.current();
+        return guest != null && guest.statics().get(POLICY) instanceof Policy own ? own : real;
     }
 
     public static ProcessHandle current() {

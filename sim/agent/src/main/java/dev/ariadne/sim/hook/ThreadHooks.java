@@ -210,6 +210,12 @@ public final class ThreadHooks {
         }
     }
 
+    /** Returns the context class loader of threads that do not inherit one. */
+    public static ClassLoader systemLoader() {
+        Guest guest = Guest.current();
+        return guest == null ? ClassLoader.getSystemClassLoader() : guest.systemLoader();
+    }
+
     // Waiting.
 
     public static void sleep(long millis) throws InterruptedException {
