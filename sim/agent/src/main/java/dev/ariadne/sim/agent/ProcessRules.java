@@ -58,6 +58,7 @@ final class ProcessRules {
         if (Runtime.version().feature() < 21) {
             return;
         }
+        rules.answer("sun/misc/Unsafe.beforeMemoryAccessSlow()V", "ForeignHooks.allowUnsafe");
         for (String more : List.of("", "Ljava/lang/Class;", "Ljava/lang/Class;Z")) {
             rules.answer(
                     "java/lang/Module.ensureNativeAccess" + classAndName + more + ")V",

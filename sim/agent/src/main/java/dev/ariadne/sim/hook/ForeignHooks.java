@@ -72,6 +72,9 @@ public final class ForeignHooks {
         }
     }
 
+    /** Replaces the JDK's warning about {@code sun.misc.Unsafe}, which only the first process of a JVM would print. */
+    public static void allowUnsafe() {}
+
     public static boolean isSimulated(Module module) {
         return ThreadHooks.isCurrentSimulated();
     }
