@@ -8,6 +8,8 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.DirectoryStream;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -154,6 +156,18 @@ class LinuxFilesTest {
         machine.start();
         sim.runFor(Duration.ofSeconds(5));
         assertThat(seen).containsExactly("stored", "found 7");
+    }
+
+    @SimTest(seeds = 1)
+    void a_directory_stream_deletes_its_entries(Sim sim) {
+        Machine machine = sim.machine("one");
+        machine.write("/data/a", "x");
+        run(sim, machine, () -> {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
+                ((SecureDirectoryStream<Path>) entries).deleteFile(Path.of("a"));
+            }
+        });
+        assertThat(machine.list("/data")).isEmpty();
     }
 
     private void storeOrCheck() throws IOException, InterruptedException {

@@ -1,22 +1,43 @@
 package dev.ariadne.sim.file;
 
+import java.util.Objects;
+import java.util.Set;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.spi.FileSystemProvider;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.FileSystemException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.ClosedDirectoryStreamException;
+import java.nio.file.OpenOption;
+import java.nio.file.LinkOption;
+import java.nio.file.SecureDirectoryStream;
 import com.google.common.collect.AbstractIterator;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What was in a directory when it was opened, in order of names. */
-final class NameStream implements DirectoryStream<Path> {
+/**
+ * The entries that a directory had when it was opened, in order of their names. Relative operations use the path under which the directory
+ * was opened, so they do not follow a directory that is moved.
+ */
+final class NameStream implements SecureDirectoryStream<Path> {
+    private final FileSystemProvider provider;
+    private final Path directory;
     private final List<Path> all;
     private final Filter<? super Path> filter;
     private boolean isTaken;
     private boolean closed;
 
-    NameStream(List<Path> all, Filter<? super Path> filter) {
+    NameStream(FileSystemProvider provider, Path directory, List<Path> all, Filter<? super Path> filter) {
+        this.provider = provider;
+        this.directory = directory;
         this.all = all;
         this.filter = filter;
     }
@@ -56,5 +77,63 @@ final class NameStream implements DirectoryStream<Path> {
     @Override
     public void close() {
         closed = true;
+    }
+
+    private Path resolve(Path entry) {
+        Path path = directory.resolve(entry);
+        if (closed) {
+            throw new ClosedDirectoryStreamException();
+        }
+        return path;
+    }
+
+    @Override
+    public SecureDirectoryStream<Path> newDirectoryStream(Path entry, LinkOption... options) throws IOException {
+        Path path = resolve(entry);
+        if (provider.readAttributes(path, BasicFileAttributes.class, options).isSymbolicLink()) {
+            throw new NotDirectoryException(entry.toString());
+        }
+        return (SecureDirectoryStream<Path>) provider.newDirectoryStream(path, any -> true);
+    }
+
+    @Override
+    public SeekableByteChannel newByteChannel(Path entry, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+        return provider.newByteChannel(resolve(entry), options, attributes);
+    }
+
+    @Override
+    public void deleteFile(Path entry) throws IOException {
+        delete(entry, false);
+    }
+
+    @Override
+    public void deleteDirectory(Path entry) throws IOException {
+        delete(entry, true);
+    }
+
+    private void delete(Path entry, boolean isDirectory) throws IOException {
+        Path path = resolve(entry);
+        if (provider.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).isDirectory() != isDirectory) {
+            throw new FileSystemException(entry.toString(), null, isDirectory ? "Not a directory" : "Is a directory");
+        }
+        provider.delete(path);
+    }
+
+    @Override
+    public void move(Path entry, SecureDirectoryStream<Path> target, Path name) throws IOException {
+        if (!(Objects.requireNonNull(target) instanceof NameStream other)) {
+            throw new ProviderMismatchException();
+        }
+        provider.move(resolve(entry), other.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Class<V> type) {
+        return provider.getFileAttributeView(directory, type);
+    }
+
+    @Override
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path entry, Class<V> type, LinkOption... options) {
+        return provider.getFileAttributeView(directory.resolve(entry), type, options);
     }
 }

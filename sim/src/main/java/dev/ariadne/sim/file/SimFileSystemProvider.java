@@ -195,7 +195,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
             throws IOException {
         Objects.requireNonNull(filter);
         List<String> names = files.list(text(path));
-        return new NameStream(names.stream().map(path::resolve).toList(), filter);
+        return new NameStream(this, path, names.stream().map(path::resolve).toList(), filter);
     }
 
     // Whatever has a name.

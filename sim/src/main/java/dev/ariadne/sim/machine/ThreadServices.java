@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.SegmentHookClass;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.hook.MappingHooks;
 import java.nio.MappedByteBuffer;
@@ -10,6 +11,10 @@ import java.io.IOException;
 
 /** The services that the files of a process get from its simulated threads. */
 final class ThreadServices implements ProcessServices {
+    static {
+        SegmentHookClass.define();
+    }
+
     private final ThreadedHost host;
 
     ThreadServices(ThreadedHost host) {

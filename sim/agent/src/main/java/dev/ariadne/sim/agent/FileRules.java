@@ -147,7 +147,7 @@ final class FileRules {
         rules.answer(
                 "java/nio/channels/FileChannel.map(Ljava/nio/channels/FileChannel$MapMode;JJLjava/lang/foreign/Arena;)"
                         + "Ljava/lang/foreign/MemorySegment;",
-                "MappingHooks.mapSegment");
+                SegmentHookClass.HOOK);
     }
 
     /** The methods of the default file system that would reach the operating system without asking its provider. */
@@ -162,6 +162,7 @@ final class FileRules {
         rules.answer(
                 "sun/nio/fs/UnixPath.register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio + "WatchEvent$Modifier;)" + nio + "WatchKey;",
                 "FileHooks.register");
+        rules.answer("java/nio/file/spi/FileSystemProvider.installedProviders()Ljava/util/List;", "FileHooks.installedProviders");
         rules.returns("sun/nio/fs/UnixPath.toUri()Ljava/net/URI;", "FileHooks.toUri");
         rules.answer("sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;", "FileHooks.probeContentType");
         rules.read("java/nio/file/TempFileHelper.tmpdir", "FileHooks.temporaryDirectory");

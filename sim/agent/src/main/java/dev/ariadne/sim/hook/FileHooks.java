@@ -1,5 +1,6 @@
 package dev.ariadne.sim.hook;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -235,5 +236,18 @@ public final class FileHooks {
     /** Replaces the lookup in {@code mime.types}, which a machine does not have. The JDK then uses its built-in table. */
     public static @Nullable String probeContentType(Object detector, Path path) {
         return null;
+    }
+
+    /** Returns the installed providers, with the machine's provider in place of the real one. The JDK caches the list for the whole JVM. */
+    public static List<FileSystemProvider> installedProviders() {
+        FileSystemProvider own = files().provider();
+        Guest.beginOutside();
+        try {
+            List<FileSystemProvider> providers = new ArrayList<>(FileSystemProvider.installedProviders());
+            providers.set(0, own);
+            return Collections.unmodifiableList(providers);
+        } finally {
+            Guest.endOutside();
+        }
     }
 }
