@@ -16,6 +16,12 @@ final class PollingLoop {
 
     private static final long PAUSE_MAX_NANOS = 1_000_000;
 
+    /** Successful calls also take time in the end, or a loop of one-byte writes would fill megabytes of buffer at one instant. */
+    private static final int CALLS_PER_INSTANT = 1_024;
+
+    private static final long CALL_NANOS = 2_000;
+
+    private int callsAtThisInstant;
     private int misses;
     private long lastPollAt;
     private long pausedNanos;
@@ -35,9 +41,10 @@ final class PollingLoop {
         if (now - lastPollAt > GAP_NANOS) {
             polled(true);
         }
+        callsAtThisInstant = now == lastPollAt ? callsAtThisInstant + 1 : 0;
         lastPollAt = now;
         if (misses < (pausedNanos == 0 ? MISSES_BEFORE_FIRST_PAUSE : MISSES_BETWEEN_PAUSES)) {
-            return 0;
+            return callsAtThisInstant > CALLS_PER_INSTANT ? CALLS_PER_INSTANT * CALL_NANOS : 0;
         }
         long pause = Math.max(PAUSE_MIN_NANOS, Math.min(pausedNanos / 8, PAUSE_MAX_NANOS));
         pausedNanos += pause;
@@ -47,6 +54,7 @@ final class PollingLoop {
 
     /** Records the end of a pause, which must not count as a gap. */
     void resumed(long now) {
+        callsAtThisInstant = 0;
         lastPollAt = now;
     }
 }
