@@ -39,6 +39,7 @@ public final class Sockets extends NetCalls {
     private final Host host;
     private final NetworkStack stack;
     private final HostNames names;
+    private final InetAddress loopback = HostNames.loopback("localhost");
     private final TreeMap<String, UnixSocket> unixSockets = new TreeMap<>();
     private final TreeMap<Integer, Descriptor> open = new TreeMap<>();
     private int next = FIRST;
@@ -414,7 +415,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public InetAddress loopback() {
-        return HostNames.loopback("localhost");
+        return loopback;
     }
 
     @Override

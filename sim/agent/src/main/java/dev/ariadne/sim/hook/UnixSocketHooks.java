@@ -18,8 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.GroupPrincipal;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalLookupService;
 
 /** Unix domain sockets. A socket file is an empty file on the machine's disk, and stays there after the socket is closed. */
 public final class UnixSocketHooks {
@@ -127,12 +127,13 @@ public final class UnixSocketHooks {
         return UnixDomainSocketAddress.of(path);
     }
 
-    /** Returns the value of SO_PEERCRED. The peer is the same process, whose user owns the working directory. */
+    /** Returns the value of SO_PEERCRED. The peer is the same process. */
     static Object peerCredentials(Class<?> type) {
         try {
-            PosixFileAttributes directory = Files.readAttributes(Path.of("."), PosixFileAttributes.class);
+            UserPrincipalLookupService accounts = FileSystems.getDefault().getUserPrincipalLookupService();
+            String user = System.getProperty("user.name");
             return type.getConstructor(UserPrincipal.class, GroupPrincipal.class)
-                    .newInstance(directory.owner(), directory.group());
+                    .newInstance(accounts.lookupPrincipalByName(user), accounts.lookupPrincipalByGroupName(user));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ReflectiveOperationException e) {
