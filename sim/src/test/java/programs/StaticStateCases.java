@@ -18,6 +18,7 @@ import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.server.UID;
@@ -31,6 +32,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.ListResourceBundle;
@@ -41,13 +43,11 @@ import java.util.TimerTask;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
+import java.util.logging.LogManager;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.KeyGenerator;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.logging.LogManager;
 import javax.management.MBeanServerFactory;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
@@ -99,7 +99,9 @@ public final class StaticStateCases {
         tell("provider entry", () -> Security.getProvider("SUN").put("extra", "set"));
         tell("security property", () -> Security.getProperty("extra"));
         Security.setProperty("extra", "set");
-        tell("session cache", () -> SSLContext.getDefault().getClientSessionContext().getSessionCacheSize());
+        tell(
+                "session cache",
+                () -> SSLContext.getDefault().getClientSessionContext().getSessionCacheSize());
         SSLContext.getDefault().getClientSessionContext().setSessionCacheSize(3);
         tell("caches", () -> URLConnection.getDefaultUseCaches("jar"));
         URLConnection.setDefaultUseCaches("jar", false);
@@ -144,8 +146,12 @@ public final class StaticStateCases {
         }
         tell("generator", () -> RandomGenerator.getDefault().nextLong());
         tell("strict", StrictMath::random);
-        tell("key", () -> Arrays.hashCode(
-                KeyPairGenerator.getInstance("EC").generateKeyPair().getPublic().getEncoded()));
+        tell(
+                "key",
+                () -> Arrays.hashCode(KeyPairGenerator.getInstance("EC")
+                        .generateKeyPair()
+                        .getPublic()
+                        .getEncoded()));
         tell("cipher", () -> {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(Cipher.ENCRYPT_MODE, KeyGenerator.getInstance("AES").generateKey());
@@ -163,9 +169,11 @@ public final class StaticStateCases {
         server.start();
         URI uri = URI.create("http://localhost:8080/");
         tell("connection", () -> uri.toURL().openStream().readAllBytes().length);
-        tell("client", () -> HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
-                .body());
+        tell(
+                "client",
+                () -> HttpClient.newHttpClient()
+                        .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                        .body());
         tell("registry", () -> {
             LocateRegistry.createRegistry(1099);
             return LocateRegistry.getRegistry("localhost", 1099).list().length;
@@ -177,8 +185,10 @@ public final class StaticStateCases {
             }
             return new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
         });
-        tell("time", () -> ZonedDateTime.now(ZoneId.of("Europe/Paris"))
-                .format(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL)));
+        tell(
+                "time",
+                () -> ZonedDateTime.now(ZoneId.of("Europe/Paris"))
+                        .format(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL)));
         tell("client hello", () -> {
             SSLEngine engine = SSLContext.getDefault().createSSLEngine("server", 443);
             engine.setUseClientMode(true);
@@ -193,7 +203,8 @@ public final class StaticStateCases {
                     new JMXServiceURL("service:jmx:rmi://localhost"), null, MBeanServerFactory.newMBeanServer());
             connector.start();
             try (JMXConnector client = JMXConnectorFactory.connect(connector.getAddress())) {
-                return client.getConnectionId() + client.getMBeanServerConnection().getMBeanCount();
+                return client.getConnectionId()
+                        + client.getMBeanServerConnection().getMBeanCount();
             }
         });
         tell("loggers", () -> Collections.list(LogManager.getLogManager().getLoggerNames()));

@@ -47,9 +47,10 @@ final class JdkStatics {
             "jdk.naming.rmi",
             "jdk.security.auth");
 
-    private static final Pattern CONTAINER = Pattern.compile("L.*(Map|Set|List|Queue|Deque|Vector|Hashtable|Properties|Cache\\w*"
-            + "|Atomic(Integer|Long|Reference|Boolean)|Adder|ThreadLocal|ClassValue|ClassLoaderValue|Random|Executor\\w*"
-            + "|Timer|Thread|ThreadGroup|Cleaner|Lock|Pool);");
+    private static final Pattern CONTAINER =
+            Pattern.compile("L.*(Map|Set|List|Queue|Deque|Vector|Hashtable|Properties|Cache\\w*"
+                    + "|Atomic(Integer|Long|Reference|Boolean)|Adder|ThreadLocal|ClassValue|ClassLoaderValue|Random|Executor\\w*"
+                    + "|Timer|Thread|ThreadGroup|Cleaner|Lock|Pool);");
     private static final Pattern IMMUTABLE =
             Pattern.compile("java/util/((Map|Set|List)\\.(of|copyOf)|Collections\\.(unmodifiable|empty|singleton)).*");
 
@@ -70,11 +71,13 @@ final class JdkStatics {
         for (String name : ROOTS) {
             Path root = Path.of(URI.create("jrt:/" + name));
             try (Stream<Path> files = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
-                for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".class")).toList()) {
                     ClassReader reader = new ClassReader(Files.readAllBytes(file));
                     statics.parents.put(reader.getClassName(), reader.getSuperName());
                     reader.accept(
-                            statics.new Scanner(reader.getClassName()), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+                            statics.new Scanner(reader.getClassName()),
+                            ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -34,7 +34,9 @@ class StaticStateAuditTest {
                 unclassified.add(field);
             }
         }
-        assertThat(unclassified).as("declare these in StateRules or list them in shared-statics.txt").isEmpty();
+        assertThat(unclassified)
+                .as("declare these in StateRules or list them in shared-statics.txt")
+                .isEmpty();
     }
 
     @Test
@@ -56,7 +58,8 @@ class StaticStateAuditTest {
     void no_per_process_field_is_accessed_through_a_handle() {
         Set<String> bypassed = new TreeSet<>(JDK.accessedThroughHandles());
         bypassed.removeIf(field -> !isPerProcess(field));
-        bypassed.remove("jdk/internal/event/EventHelper.securityLogger"); // a rule replaces the method that uses the handle
+        bypassed.remove(
+                "jdk/internal/event/EventHelper.securityLogger"); // a rule replaces the method that uses the handle
         assertThat(bypassed).isEmpty();
     }
 

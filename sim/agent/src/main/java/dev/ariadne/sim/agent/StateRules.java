@@ -86,7 +86,8 @@ final class StateRules {
         if (Runtime.version().feature() < 18) { // later releases use UTF-8 on every host
             statics.fields("java/nio/charset/Charset.defaultCharset");
         }
-        statics.classes("java/io/ObjectInputFilter$Config", "java/util/ResourceBundle$ResourceBundleControlProviderHolder");
+        statics.classes(
+                "java/io/ObjectInputFilter$Config", "java/util/ResourceBundle$ResourceBundleControlProviderHolder");
     }
 
     private static void logging(ProcessStatics statics) {

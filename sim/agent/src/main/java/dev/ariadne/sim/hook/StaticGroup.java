@@ -50,7 +50,10 @@ public final class StaticGroup {
      * @return the slot of the first field; the slots of the other fields follow it
      */
     public static int register(
-            String className, List<String> fields, List<String> descriptors, Function<Class<?>, Runnable> initializers) {
+            String className,
+            List<String> fields,
+            List<String> descriptors,
+            Function<Class<?>, Runnable> initializers) {
         if (fields.size() > 1 << INDEX_BITS) {
             throw new IllegalArgumentException(className + " has too many per-process fields: " + fields.size());
         }

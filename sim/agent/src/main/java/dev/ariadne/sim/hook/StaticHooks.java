@@ -67,7 +67,8 @@ public final class StaticHooks {
 
     /** Returns whether a log level takes its localized name from the JDK's own resource bundle. */
     public static boolean isStandardLevel(Level level, Locale locale) {
-        return level.getClass() == Level.class && Level.INFO.getResourceBundleName().equals(level.getResourceBundleName());
+        return level.getClass() == Level.class
+                && Level.INFO.getResourceBundleName().equals(level.getResourceBundleName());
     }
 
     /** Returns the process's value of a per-process field, written {@code java/net/URL.factory}, or else the real value. */

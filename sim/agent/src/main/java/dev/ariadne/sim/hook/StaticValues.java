@@ -62,7 +62,8 @@ final class StaticValues {
         guest.enter(this);
         try {
             if (failure != null) {
-                Error error = new NoClassDefFoundError("Could not initialize class " + group.className.replace('/', '.'));
+                Error error =
+                        new NoClassDefFoundError("Could not initialize class " + group.className.replace('/', '.'));
                 error.initCause(failure);
                 throw error;
             }
