@@ -8,8 +8,6 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.nio.file.SecureDirectoryStream;
-import java.nio.file.DirectoryStream;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -26,10 +24,12 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.time.Duration;
@@ -58,15 +58,18 @@ class LinuxFilesTest {
             try (FileInputStream in = new FileInputStream(release.toFile())) {
                 int first = in.read();
                 assertThat(in.getChannel().position()).isEqualTo(1);
-                assertThat((int) in.getChannel().map(MapMode.READ_ONLY, 0, 1).get()).isEqualTo(first);
+                assertThat((int) in.getChannel().map(MapMode.READ_ONLY, 0, 1).get())
+                        .isEqualTo(first);
             }
             assertThat(Files.getLastModifiedTime(release)).hasToString("2025-12-31T00:00:00Z");
             assertThat(release.getParent().toFile().list()).isSorted();
             assertThrows(AccessDeniedException.class, () -> Files.writeString(release, ""));
             try (FileSystem jar = FileSystems.newFileSystem(release.resolveSibling("lib/jrt-fs.jar"))) {
-                assertThat(Files.readString(jar.getPath("META-INF/MANIFEST.MF"))).contains("Manifest-Version");
+                assertThat(Files.readString(jar.getPath("META-INF/MANIFEST.MF")))
+                        .contains("Manifest-Version");
             }
-            Path object = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base/java/lang/Object.class");
+            Path object =
+                    FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base/java/lang/Object.class");
             assertThat(Files.readAllBytes(object)).isNotEmpty();
             assertThat(Files.getLastModifiedTime(object)).hasToString("2025-12-31T00:00:00Z");
         });
@@ -87,7 +90,8 @@ class LinuxFilesTest {
             try (FileInputStream random = new FileInputStream("/dev/urandom")) {
                 assertThat(random.readNBytes(16)).hasSize(16).isNotEqualTo(new byte[16]);
             }
-            assertThat(Files.readAllBytes(Files.writeString(Path.of("/dev/null"), "gone"))).isEmpty();
+            assertThat(Files.readAllBytes(Files.writeString(Path.of("/dev/null"), "gone")))
+                    .isEmpty();
             assertThrows(AccessDeniedException.class, () -> Files.writeString(Path.of("/etc/hosts"), ""));
             new FileOutputStream(FileDescriptor.out).getChannel().write(ByteBuffer.wrap(new byte[] {'a', '\n'}));
         });
@@ -141,7 +145,8 @@ class LinuxFilesTest {
     void an_asynchronous_channel_reads_what_it_wrote(Sim sim) {
         run(sim, sim.machine("one"), () -> {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
-                assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get()).isEqualTo(1);
+                assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get())
+                        .isEqualTo(1);
                 assertThat(channel.read(ByteBuffer.allocate(8), 0).get()).isEqualTo(4);
             }
         });

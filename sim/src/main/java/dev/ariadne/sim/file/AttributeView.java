@@ -1,15 +1,15 @@
 package dev.ariadne.sim.file;
 
-import java.nio.file.FileSystemException;
-import java.nio.file.ProviderMismatchException;
-import java.util.Objects;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.ProviderMismatchException;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

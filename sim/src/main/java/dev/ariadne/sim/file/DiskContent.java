@@ -1,7 +1,7 @@
 package dev.ariadne.sim.file;
 
-import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.DiskFile;
+import dev.ariadne.sim.disk.FileTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -93,7 +93,9 @@ public final class IoFiles {
     public int getBooleanAttributes(String path) {
         int hidden = path.startsWith(".", path.lastIndexOf('/') + 1) ? HIDDEN : 0;
         SimAttributes found = find(path);
-        return found == null ? 0 : EXISTS | hidden | (found.isRegularFile() ? REGULAR : 0) | (found.isDirectory() ? DIRECTORY : 0);
+        return found == null
+                ? 0
+                : EXISTS | hidden | (found.isRegularFile() ? REGULAR : 0) | (found.isDirectory() ? DIRECTORY : 0);
     }
 
     public boolean checkAccess(String path, int access) {

@@ -96,7 +96,9 @@ final class Mappings {
     }
 
     private void register(long address, long size, MapMode mode, @Nullable Mapping mapping) {
-        byAddress.subMap(address, address + size).clear(); // the operating system reuses the addresses of earlier mappings
+        byAddress
+                .subMap(address, address + size)
+                .clear(); // the operating system reuses the addresses of earlier mappings
         Map.Entry<Long, Mapping> before = byAddress.lowerEntry(address);
         if (before != null && before.getKey() + before.getValue().size > address) {
             byAddress.remove(before.getKey());

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.file;
 
-import java.util.Map;
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.DiskFile;
@@ -14,6 +13,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,8 @@ final class Moves {
             copyBytes(tree.open(source, 0, Opening.READ), tree.open(target, permissions, Opening.NEW));
         }
         if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            for (Map.Entry<String, byte[]> attribute : tree.userAttributes(source, follows).entrySet()) {
+            for (Map.Entry<String, byte[]> attribute :
+                    tree.userAttributes(source, follows).entrySet()) {
                 tree.setUserAttribute(target, false, attribute.getKey(), attribute.getValue());
             }
             tree.setStamps(target, false, from.stamps());

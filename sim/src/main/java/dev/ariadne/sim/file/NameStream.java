@@ -1,26 +1,26 @@
 package dev.ariadne.sim.file;
 
-import java.util.Objects;
-import java.util.Set;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.file.spi.FileSystemProvider;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttributeView;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.FileSystemException;
-import java.nio.file.NotDirectoryException;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.ProviderMismatchException;
-import java.nio.file.ClosedDirectoryStreamException;
-import java.nio.file.OpenOption;
-import java.nio.file.LinkOption;
-import java.nio.file.SecureDirectoryStream;
 import com.google.common.collect.AbstractIterator;
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.ClosedDirectoryStreamException;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.FileSystemException;
+import java.nio.file.LinkOption;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +97,8 @@ final class NameStream implements SecureDirectoryStream<Path> {
     }
 
     @Override
-    public SeekableByteChannel newByteChannel(Path entry, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+    public SeekableByteChannel newByteChannel(
+            Path entry, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
         return provider.newByteChannel(resolve(entry), options, attributes);
     }
 
@@ -113,7 +114,9 @@ final class NameStream implements SecureDirectoryStream<Path> {
 
     private void delete(Path entry, boolean isDirectory) throws IOException {
         Path path = resolve(entry);
-        if (provider.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).isDirectory() != isDirectory) {
+        if (provider.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .isDirectory()
+                != isDirectory) {
             throw new FileSystemException(entry.toString(), null, isDirectory ? "Not a directory" : "Is a directory");
         }
         provider.delete(path);
@@ -133,7 +136,8 @@ final class NameStream implements SecureDirectoryStream<Path> {
     }
 
     @Override
-    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path entry, Class<V> type, LinkOption... options) {
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(
+            Path entry, Class<V> type, LinkOption... options) {
         return provider.getFileAttributeView(directory.resolve(entry), type, options);
     }
 }

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.file;
 
-import java.util.Objects;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -24,7 +24,9 @@ record OpenMode(
     /** As the JDK takes the options of a channel. */
     static OpenMode of(Set<? extends OpenOption> options) {
         for (OpenOption option : options) {
-            if (!(Objects.requireNonNull(option) instanceof StandardOpenOption) && !isDirect(option) && option != LinkOption.NOFOLLOW_LINKS) {
+            if (!(Objects.requireNonNull(option) instanceof StandardOpenOption)
+                    && !isDirect(option)
+                    && option != LinkOption.NOFOLLOW_LINKS) {
                 throw new UnsupportedOperationException(option + " not supported");
             }
         }
@@ -58,7 +60,8 @@ record OpenMode(
 
     /** Recognizes {@code ExtendedOpenOption.DIRECT} by name, since its module is optional. */
     static boolean isDirect(OpenOption option) {
-        return option.getClass().getName().equals("com.sun.nio.file.ExtendedOpenOption") && option.toString().equals("DIRECT");
+        return option.getClass().getName().equals("com.sun.nio.file.ExtendedOpenOption")
+                && option.toString().equals("DIRECT");
     }
 
     /** Returns the flags for the disk, including the permissions that are needed. */

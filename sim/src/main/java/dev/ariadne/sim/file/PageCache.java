@@ -55,7 +55,8 @@ final class PageCache implements SharedMemory {
     /** Prepares a range for a mapping. */
     void load(long from, long to, boolean isWritable) throws IOException {
         Range<Long> aligned = Range.closedOpen(from & -ALIGNMENT, (to + ALIGNMENT - 1) & -ALIGNMENT);
-        for (Range<Long> missing : List.copyOf(loaded.complement().subRangeSet(aligned).asRanges())) {
+        for (Range<Long> missing :
+                List.copyOf(loaded.complement().subRangeSet(aligned).asRanges())) {
             for (long start = missing.lowerEndpoint(); start < missing.upperEndpoint(); start += WINDOW_MAX) {
                 long size = Math.min(WINDOW_MAX, missing.upperEndpoint() - start);
                 windows.put(start, channel.map(MapMode.READ_WRITE, start, size));

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.file;
 
-import java.util.concurrent.locks.LockSupport;
-import java.nio.MappedByteBuffer;
 import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.util.concurrent.locks.LockSupport;
 
 /** The services that files need from their process, apart from the disk. The defaults suit code that runs without the agent. */
 public interface ProcessServices {

@@ -2,13 +2,13 @@ package dev.ariadne.sim.file;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.nio.channels.FileLockInterruptionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.FileLockInterruptionException;
 import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.ReadableByteChannel;
@@ -302,7 +302,8 @@ final class SimFileChannel extends FileChannel {
         checkOpen();
         checkAccess(!shared);
         boolean isUnbounded = size == 0 && Runtime.version().feature() >= 19;
-        return open.files.locks.lock(this, position, isUnbounded ? Long.MAX_VALUE - Math.max(0, position) : size, shared);
+        return open.files.locks.lock(
+                this, position, isUnbounded ? Long.MAX_VALUE - Math.max(0, position) : size, shared);
     }
 
     void checkAccess(boolean writes) {

@@ -2,21 +2,14 @@ package dev.ariadne.sim.file;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.nio.file.FileSystems;
-import java.nio.file.FileAlreadyExistsException;
-import java.util.Objects;
-import java.nio.file.ProviderMismatchException;
-import java.nio.ByteBuffer;
-import java.nio.file.attribute.UserDefinedFileAttributeView;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.nio.channels.AsynchronousFileChannel;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
@@ -24,11 +17,14 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
@@ -38,11 +34,15 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +122,10 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         return open(path, options, attributes);
     }
 
-    private SimFileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
-        SimFileChannel channel = files.open(text(path), OpenMode.of(options), Modes.of(Modes.FILE, attributes)).simulatedChannel();
+    private SimFileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+            throws IOException {
+        SimFileChannel channel = files.open(text(path), OpenMode.of(options), Modes.of(Modes.FILE, attributes))
+                .simulatedChannel();
         for (OpenOption option : options) {
             if (OpenMode.isDirect(option)) {
                 channel.useDirectIo();
@@ -134,12 +136,16 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public AsynchronousFileChannel newAsynchronousFileChannel(
-            Path path, Set<? extends OpenOption> options, @Nullable ExecutorService executor, FileAttribute<?>... attributes)
+            Path path,
+            Set<? extends OpenOption> options,
+            @Nullable ExecutorService executor,
+            FileAttribute<?>... attributes)
             throws IOException {
         if (options.contains(StandardOpenOption.APPEND)) {
             throw new UnsupportedOperationException("APPEND not allowed");
         }
-        return new SimAsynchronousFileChannel(open(path, options, attributes), executor == null ? defaultExecutor() : executor);
+        return new SimAsynchronousFileChannel(
+                open(path, options, attributes), executor == null ? defaultExecutor() : executor);
     }
 
     private ExecutorService defaultExecutor() {
@@ -244,7 +250,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (path.getFileSystem() != other.getFileSystem()) {
             return false;
         }
-        return files.attributes(text(path), true).fileKey().equals(files.attributes(text(other), true).fileKey());
+        return files.attributes(text(path), true)
+                .fileKey()
+                .equals(files.attributes(text(other), true).fileKey());
     }
 
     @Override
@@ -307,7 +315,10 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     @Override
     public void setAttribute(Path path, String attribute, Object value, LinkOption... options) throws IOException {
         if (attribute.startsWith(USER)) {
-            userView(path, options).write(attribute.substring(USER.length()), value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : (ByteBuffer) value);
+            userView(path, options)
+                    .write(
+                            attribute.substring(USER.length()),
+                            value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : (ByteBuffer) value);
         } else {
             view(path, "posix", options).set(attribute, value);
         }

@@ -1,23 +1,8 @@
 package dev.ariadne.sim.file;
 
-import java.nio.channels.Channel;
-import java.nio.file.attribute.UserPrincipalLookupService;
-import java.nio.file.FileStore;
-import java.util.Objects;
-import java.nio.file.ProviderMismatchException;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
-import java.io.OutputStream;
-import java.nio.channels.FileChannel.MapMode;
-import dev.ariadne.sim.disk.Attributes.Stamps;
-import java.nio.file.InvalidPathException;
-import java.nio.channels.FileChannel;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
+import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.DiskFullException;
 import dev.ariadne.sim.disk.FileTree;
@@ -25,15 +10,30 @@ import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.Channel;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The files of one incarnation of a machine: its working directory, what it has open, locked and mapped, and the way to its disk. */
 public final class SimFiles {
@@ -83,7 +83,14 @@ public final class SimFiles {
 
     /** Creates the files of a simulated process. */
     public SimFiles(
-            SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside, ProcessServices services, SystemFiles system, boolean isRoot) {
+            SimDisk disk,
+            DiskAccess access,
+            String workingDirectory,
+            Draws names,
+            Predicate<Path> readableOutside,
+            ProcessServices services,
+            SystemFiles system,
+            boolean isRoot) {
         this.disk = disk;
         this.system = system;
         this.isRoot = isRoot;
@@ -92,7 +99,9 @@ public final class SimFiles {
         this.workingDirectory = Path.of(workingDirectory);
         this.names = names;
         this.readableOutside = readableOutside;
-        tree = isRoot ? disk.tree(workingDirectory) : disk.tree(workingDirectory).asOwner();
+        tree = isRoot
+                ? disk.tree(workingDirectory)
+                : disk.tree(workingDirectory).asOwner();
     }
 
     /** Makes sure that a disk has the directories that every machine has, for good. Meant for one that is not attached. */
@@ -138,7 +147,9 @@ public final class SimFiles {
     ExternalFile external(String path, boolean follows) {
         try {
             Path absolute = absolute(path);
-            return readableOutside.test(absolute) ? new RealFile(this, path, absolute) : system.find(this, path, absolute.toString(), follows);
+            return readableOutside.test(absolute)
+                    ? new RealFile(this, path, absolute)
+                    : system.find(this, path, absolute.toString(), follows);
         } catch (InvalidPathException e) {
             return null;
         }
@@ -152,7 +163,9 @@ public final class SimFiles {
     /** Creates {@code /etc} or {@code /dev} on the disk if the path is one of them, so that it can hold the program's own files. */
     void materialize(String path) {
         String directory = absolute(path).toString();
-        if ((directory.equals("/etc") || directory.equals("/dev")) && system.isDirectory(directory) && tree.peek(directory) == null) {
+        if ((directory.equals("/etc") || directory.equals("/dev"))
+                && system.isDirectory(directory)
+                && tree.peek(directory) == null) {
             disk.aside(() -> {
                 disk.tree("/").createDirectory(directory, 0755);
                 return this;
@@ -162,8 +175,10 @@ public final class SimFiles {
 
     /** Returns a channel on a standard stream. It reads nothing, and writes to the sink unless that is null. */
     public FileChannel standardChannel(@Nullable OutputStream sink) {
-        Content content = new DeviceContent(this, "standard stream", null, sink == null ? OutputStream.nullOutputStream() : sink);
-        return new OpenFile(content, "", new OpenMode(sink == null, sink != null, false, false, false, List.of())).channel();
+        Content content =
+                new DeviceContent(this, "standard stream", null, sink == null ? OutputStream.nullOutputStream() : sink);
+        return new OpenFile(content, "", new OpenMode(sink == null, sink != null, false, false, false, List.of()))
+                .channel();
     }
 
     public int openFiles() {
@@ -182,7 +197,9 @@ public final class SimFiles {
     }
 
     /** Implements {@code Path.register}. */
-    public WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+    public WatchKey register(
+            Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers)
+            throws IOException {
         if (Objects.requireNonNull(watcher) instanceof SimWatchService simulated) {
             return simulated.register(path, events, modifiers);
         }
@@ -190,7 +207,11 @@ public final class SimFiles {
     }
 
     public List<FileStore> stores() {
-        return List.of(new Store(this, Volume.DISK), new Store(this, Volume.DEVICES), new Store(this, Volume.PROC), new Store(this, Volume.SYS));
+        return List.of(
+                new Store(this, Volume.DISK),
+                new Store(this, Volume.DEVICES),
+                new Store(this, Volume.PROC),
+                new Store(this, Volume.SYS));
     }
 
     public UserPrincipalLookupService accounts() {
@@ -248,7 +269,9 @@ public final class SimFiles {
         }
         Path result = Path.of("/");
         for (Path name : toAbsolutePath(path)) {
-            if (name.toString().equals("..") && !result.endsWith("..") && !attributes(result.toString(), false).isSymbolicLink()) {
+            if (name.toString().equals("..")
+                    && !result.endsWith("..")
+                    && !attributes(result.toString(), false).isSymbolicLink()) {
                 result = Objects.requireNonNullElse(result.getParent(), result);
             } else if (!name.toString().equals(".")) {
                 result = result.resolve(name);
@@ -301,7 +324,8 @@ public final class SimFiles {
     OpenFile open(String path, OpenMode mode, int permissions) throws IOException {
         ExternalFile external = external(path);
         if (external != null) {
-            if (mode.writable() && (external instanceof RealFile || !external.attributes().allows(2))) {
+            if (mode.writable()
+                    && (external instanceof RealFile || !external.attributes().allows(2))) {
                 throw new AccessDeniedException(path);
             }
             if (mode.opening().contains(Opening.NEW)) {
@@ -394,7 +418,8 @@ public final class SimFiles {
     }
 
     /** Maps a range of a file as a {@code MemorySegment}. */
-    public Object mapSegment(FileChannel channel, MapMode mode, long position, long size, Object arena) throws IOException {
+    public Object mapSegment(FileChannel channel, MapMode mode, long position, long size, Object arena)
+            throws IOException {
         if (channel instanceof SimFileChannel simulated) {
             return simulated.mapSegment(mode, position, size, arena);
         }

@@ -124,7 +124,8 @@ final class SimWatchService implements WatchService {
         }
     }
 
-    private record Event<T>(WatchEvent.Kind<T> kind, @Nullable T context, int count) implements WatchEvent<T> {
+    private record Event<T>(
+            WatchEvent.Kind<T> kind, @Nullable T context, int count) implements WatchEvent<T> {
         Event<T> repeated() {
             return new Event<>(kind, context, count + 1);
         }
@@ -176,10 +177,13 @@ final class SimWatchService implements WatchService {
             }
             if (last >= 0 && events.get(last).kind == OVERFLOW) {
                 events.set(last, events.get(last).repeated());
-            } else if (previous >= 0 && events.get(previous).kind == kind && context.equals(events.get(previous).context)) {
+            } else if (previous >= 0
+                    && events.get(previous).kind == kind
+                    && context.equals(events.get(previous).context)) {
                 events.set(previous, events.get(previous).repeated());
             } else {
-                events.add(events.size() >= EVENTS_MAX ? new Event<>(OVERFLOW, null, 1) : new Event<>(kind, context, 1));
+                events.add(
+                        events.size() >= EVENTS_MAX ? new Event<>(OVERFLOW, null, 1) : new Event<>(kind, context, 1));
             }
             signal();
         }

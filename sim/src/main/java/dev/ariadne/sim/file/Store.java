@@ -1,7 +1,5 @@
 package dev.ariadne.sim.file;
 
-import java.util.Objects;
-import java.nio.file.attribute.UserDefinedFileAttributeView;
 import dev.ariadne.sim.disk.FileTree;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -10,7 +8,9 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A file system of a machine. */
@@ -55,7 +55,11 @@ final class Store extends FileStore {
 
     @Override
     public boolean supportsFileAttributeView(Class<? extends FileAttributeView> type) {
-        return List.of(BasicFileAttributeView.class, PosixFileAttributeView.class, FileOwnerAttributeView.class, UserDefinedFileAttributeView.class)
+        return List.of(
+                        BasicFileAttributeView.class,
+                        PosixFileAttributeView.class,
+                        FileOwnerAttributeView.class,
+                        UserDefinedFileAttributeView.class)
                 .contains(type);
     }
 

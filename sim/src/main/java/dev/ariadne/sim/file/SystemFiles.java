@@ -28,7 +28,11 @@ public final class SystemFiles {
 
     /** Adds a read-only file whose text is generated whenever it is opened. */
     public void text(String path, Supplier<String> text) {
-        entries.put(path, new Entry(0444, files -> new GeneratedContent(files, path, text.get().getBytes(StandardCharsets.UTF_8))));
+        entries.put(
+                path,
+                new Entry(
+                        0444,
+                        files -> new GeneratedContent(files, path, text.get().getBytes(StandardCharsets.UTF_8))));
     }
 
     public void text(String path, String text) {
@@ -37,7 +41,8 @@ public final class SystemFiles {
 
     /** Adds a character device. The source fills the buffer of each read; without a source, reads find the end of the file. */
     public void device(String path, @Nullable Consumer<byte[]> source, OutputStream sink) {
-        entries.put(path, new Entry(SimAttributes.DEVICE | 0666, files -> new DeviceContent(files, path, source, sink)));
+        entries.put(
+                path, new Entry(SimAttributes.DEVICE | 0666, files -> new DeviceContent(files, path, source, sink)));
     }
 
     /** Adds a symbolic link to an absolute virtual path. */
@@ -70,16 +75,17 @@ public final class SystemFiles {
     ExternalFile find(SimFiles files, String given, String absolute, boolean follows) {
         int slash = absolute.indexOf('/', 1);
         String top = slash < 0 ? absolute : absolute.substring(0, slash);
-        if (!isDirectory(top) || files.tree().peek(absolute) != null && (files.tree().peek(absolute) != Kind.DIRECTORY || !isDirectory(absolute))) {
+        if (!isDirectory(top)
+                || files.tree().peek(absolute) != null
+                        && (files.tree().peek(absolute) != Kind.DIRECTORY || !isDirectory(absolute))) {
             return null;
         }
-        Volume volume =
-                switch (top) {
-                    case "/proc" -> Volume.PROC;
-                    case "/sys" -> Volume.SYS;
-                    case "/dev" -> Volume.DEVICES;
-                    default -> Volume.INSTALLED;
-                };
+        Volume volume = switch (top) {
+            case "/proc" -> Volume.PROC;
+            case "/sys" -> Volume.SYS;
+            case "/dev" -> Volume.DEVICES;
+            default -> Volume.INSTALLED;
+        };
         String path = resolve(absolute, follows);
         boolean exists = entry(path) != null || isDirectory(path) || links.containsKey(path);
         return exists || volume == Volume.PROC || volume == Volume.SYS ? new Found(files, volume, given, path) : null;
@@ -151,7 +157,9 @@ public final class SystemFiles {
 
         @Override
         public Content open() throws IOException {
-            return isDirectory(path) ? new GeneratedContent(files, path, null) : existing().content.apply(files);
+            return isDirectory(path)
+                    ? new GeneratedContent(files, path, null)
+                    : existing().content.apply(files);
         }
 
         @Override

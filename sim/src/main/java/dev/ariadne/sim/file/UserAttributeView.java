@@ -19,13 +19,16 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     }
 
     private Map<String, byte[]> all() throws IOException {
-        return files.external(path) != null ? Map.of() : files.call(() -> files.tree().userAttributes(path, follows));
+        return files.external(path) != null
+                ? Map.of()
+                : files.call(() -> files.tree().userAttributes(path, follows));
     }
 
     private byte[] value(String name) throws IOException {
         byte[] value = all().get(Objects.requireNonNull(name, "'name' is null"));
         if (value == null) {
-            throw new FileSystemException(path, null, "Error reading extended attribute '" + name + "': No data available");
+            throw new FileSystemException(
+                    path, null, "Error reading extended attribute '" + name + "': No data available");
         }
         return value;
     }
@@ -45,7 +48,8 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
         checkArgument(!into.isReadOnly(), "Read-only buffer");
         byte[] value = value(name);
         if (value.length > into.remaining()) {
-            throw new FileSystemException(path, null, "Error reading extended attribute '" + name + "': Insufficient space in buffer");
+            throw new FileSystemException(
+                    path, null, "Error reading extended attribute '" + name + "': Insufficient space in buffer");
         }
         into.put(value);
         return value.length;

@@ -137,7 +137,9 @@ final class FileRules {
                 jrt + "JrtFileSystem.getFileContent(L" + jrt + "JrtPath;)[B",
                 jrt + "JrtFileSystem.cleanup()V");
         for (String time : new String[] {"creationTime", "lastAccessTime", "lastModifiedTime"}) {
-            rules.answer(jrt + "JrtFileAttributes." + time + "()Ljava/nio/file/attribute/FileTime;", "FileHooks.installationTime");
+            rules.answer(
+                    jrt + "JrtFileAttributes." + time + "()Ljava/nio/file/attribute/FileTime;",
+                    "FileHooks.installationTime");
         }
     }
 
@@ -158,17 +160,25 @@ final class FileRules {
         rules.answer(linux + "newWatchService()" + nio + "WatchService;", "FileHooks.newWatchService");
         rules.answer(linux + "supportedFileAttributeViews()Ljava/util/Set;", "FileHooks.supportedFileAttributeViews");
         rules.answer(unix + "getFileStores()Ljava/lang/Iterable;", "FileHooks.getFileStores");
-        rules.answer(unix + "getUserPrincipalLookupService()" + nio + "attribute/UserPrincipalLookupService;", "FileHooks.getUserPrincipalLookupService");
         rules.answer(
-                "sun/nio/fs/UnixPath.register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio + "WatchEvent$Modifier;)" + nio + "WatchKey;",
+                unix + "getUserPrincipalLookupService()" + nio + "attribute/UserPrincipalLookupService;",
+                "FileHooks.getUserPrincipalLookupService");
+        rules.answer(
+                "sun/nio/fs/UnixPath.register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio
+                        + "WatchEvent$Modifier;)" + nio + "WatchKey;",
                 "FileHooks.register");
-        rules.answer("java/nio/file/spi/FileSystemProvider.installedProviders()Ljava/util/List;", "FileHooks.installedProviders");
+        rules.answer(
+                "java/nio/file/spi/FileSystemProvider.installedProviders()Ljava/util/List;",
+                "FileHooks.installedProviders");
         rules.returns("sun/nio/fs/UnixPath.toUri()Ljava/net/URI;", "FileHooks.toUri");
-        rules.answer("sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;", "FileHooks.probeContentType");
+        rules.answer(
+                "sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;",
+                "FileHooks.probeContentType");
         rules.read("java/nio/file/TempFileHelper.tmpdir", "FileHooks.temporaryDirectory");
         rules.callWithin(
                 "java/nio/file/Files.readAllBytes(" + nio + "Path;)[B",
-                "java/nio/file/Files.newByteChannel(" + nio + "Path;[" + nio + "OpenOption;)Ljava/nio/channels/SeekableByteChannel;",
+                "java/nio/file/Files.newByteChannel(" + nio + "Path;[" + nio
+                        + "OpenOption;)Ljava/nio/channels/SeekableByteChannel;",
                 "FileHooks.newUninterruptibleChannel");
         rules.search("java/nio/file/Files", "java/nio/file/TempFileHelper");
     }

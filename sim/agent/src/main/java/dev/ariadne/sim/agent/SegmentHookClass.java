@@ -10,7 +10,8 @@ public final class SegmentHookClass {
     static final String HOOK = "SegmentHooks.map";
 
     private static final String SEGMENT = "java/lang/foreign/MemorySegment";
-    private static final String PARAMETERS = "(Ljava/nio/channels/FileChannel;Ljava/nio/channels/FileChannel$MapMode;JJ";
+    private static final String PARAMETERS =
+            "(Ljava/nio/channels/FileChannel;Ljava/nio/channels/FileChannel$MapMode;JJ";
 
     private static boolean isDefined;
 
@@ -35,7 +36,11 @@ public final class SegmentHookClass {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL, hook.owner(), null, "java/lang/Object", null);
         MethodVisitor method = writer.visitMethod(
-                Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, hook.name(), PARAMETERS + "Ljava/lang/foreign/Arena;)L" + SEGMENT + ";", null, null);
+                Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC,
+                hook.name(),
+                PARAMETERS + "Ljava/lang/foreign/Arena;)L" + SEGMENT + ";",
+                null,
+                null);
         method.visitCode();
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitVarInsn(Opcodes.ALOAD, 1);
@@ -43,7 +48,11 @@ public final class SegmentHookClass {
         method.visitVarInsn(Opcodes.LLOAD, 4);
         method.visitVarInsn(Opcodes.ALOAD, 6);
         method.visitMethodInsn(
-                Opcodes.INVOKESTATIC, Rules.HOOKS + "MappingHooks", "mapSegment", PARAMETERS + "Ljava/lang/Object;)Ljava/lang/Object;", false);
+                Opcodes.INVOKESTATIC,
+                Rules.HOOKS + "MappingHooks",
+                "mapSegment",
+                PARAMETERS + "Ljava/lang/Object;)Ljava/lang/Object;",
+                false);
         method.visitTypeInsn(Opcodes.CHECKCAST, SEGMENT);
         method.visitInsn(Opcodes.ARETURN);
         method.visitMaxs(0, 0);

@@ -1,20 +1,20 @@
 package dev.ariadne.sim.hook;
 
-import java.util.List;
-import java.nio.channels.Channel;
-import java.nio.file.attribute.UserPrincipalLookupService;
-import java.nio.file.FileStore;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
-import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.Channel;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a machine, as the JDK asks for them. */
@@ -89,14 +89,17 @@ public abstract class FileCalls {
     public abstract void force(long address, long length) throws IOException;
 
     /** Maps a range of a file as a {@code MemorySegment} of an {@code Arena}. */
-    public abstract Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException;
+    public abstract Object mapSegment(
+            FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException;
 
     /** Returns {@code java.io.tmpdir} as it was when the process started. */
     public abstract Path temporaryDirectory();
 
     public abstract WatchService newWatchService();
 
-    public abstract WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException;
+    public abstract WatchKey register(
+            Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers)
+            throws IOException;
 
     public abstract List<FileStore> stores();
 

@@ -1,26 +1,26 @@
 package dev.ariadne.sim.hook;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.file.OpenOption;
-import java.nio.file.Files;
+import java.io.File;
+import java.io.IOException;
 import java.net.URI;
-import java.util.List;
-import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
-import java.io.File;
-import java.io.IOException;
-import java.nio.MappedByteBuffer;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code java.io.File} and the default file system of {@code java.nio.file}. */
@@ -198,7 +198,9 @@ public final class FileHooks {
         return files().newWatchService();
     }
 
-    public static WatchKey register(Object path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+    public static WatchKey register(
+            Object path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers)
+            throws IOException {
         return files().register((Path) path, watcher, events, modifiers);
     }
 
@@ -221,7 +223,9 @@ public final class FileHooks {
         }
         String text = real.toString();
         boolean isDirectory = files().peekIsDirectory(files().absolute((Path) path));
-        return isDirectory == text.endsWith("/") ? real : URI.create(isDirectory ? text + "/" : text.substring(0, text.length() - 1));
+        return isDirectory == text.endsWith("/")
+                ? real
+                : URI.create(isDirectory ? text + "/" : text.substring(0, text.length() - 1));
     }
 
     /** Opens the channel of {@code Files.readAllBytes}, which an interrupt does not close. */

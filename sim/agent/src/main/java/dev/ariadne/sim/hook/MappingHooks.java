@@ -19,7 +19,14 @@ public final class MappingHooks {
 
     private static MethodHandle factory(String name) {
         return Native.of(
-                "sun.nio.ch.Util", name, MappedByteBuffer.class, int.class, long.class, FileDescriptor.class, Runnable.class, boolean.class);
+                "sun.nio.ch.Util",
+                name,
+                MappedByteBuffer.class,
+                int.class,
+                long.class,
+                FileDescriptor.class,
+                Runnable.class,
+                boolean.class);
     }
 
     public static long address(MappedByteBuffer buffer) {
@@ -78,8 +85,8 @@ public final class MappingHooks {
     }
 
     /** Replaces the body of {@code FileChannel.map} with an arena. A simulated channel cannot override it, since JDK 17 lacks its types. */
-    public static Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena)
-            throws IOException {
+    public static Object mapSegment(
+            FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException {
         return FileHooks.files().mapSegment(channel, mode, position, size, arena);
     }
 }

@@ -171,8 +171,9 @@ public final class StreamHooks {
     private static FileChannel adopt(Object stream, Class<?> type) {
         Guest guest = Descriptors.enter();
         try {
-            FileChannel channel =
-                    stream instanceof FileInputStream input ? input.getChannel() : ((RandomAccessFile) stream).getChannel();
+            FileChannel channel = stream instanceof FileInputStream input
+                    ? input.getChannel()
+                    : ((RandomAccessFile) stream).getChannel();
             if (channel.isOpen() && channel.getClass().getClassLoader() == null) {
                 Object path = Guest.UNSAFE.getReference(stream, Guest.UNSAFE.objectFieldOffset(type, "path"));
                 channel = guest.files().adopt(channel, String.valueOf(path));
