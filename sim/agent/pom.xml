@@ -49,6 +49,7 @@
           <compilerArgs combine.children="append">
             <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
             <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</arg>
             <!-- Texts are joined without a call site, whose first link would run code that is intercepted. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -107,6 +108,7 @@
               <additionalOptions>
                 <option>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</option>
                 <option>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</option>
+                <option>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</option>
               </additionalOptions>
             </configuration>
           </plugin>

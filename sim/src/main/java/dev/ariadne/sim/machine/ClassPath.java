@@ -4,6 +4,10 @@ import com.google.common.base.Splitter;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +15,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The real files that machines may read where they are: those of the JDK, what the JVM was started with, and programs that came later. */
+/** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
 final class ClassPath {
-    private static final CopyOnWriteArrayList<Path> ENTRIES = new CopyOnWriteArrayList<>(entries());
+    /** Jars that a build tool, an IDE or an agent adds. Machines do not see them, so that a seed does not depend on how the test was started. */
+    private static final Pattern LAUNCHER = Pattern.compile("/(surefire[^/]*|maven-surefire-common[^/]*|common-(java5|junit)[^/]*"
+            + "|gradle-worker[^/]*|idea_rt|junit[56]?-rt|junit-platform-(console|reporting)-\\d[^/]*|open-test-reporting[^/]*"
+            + "|org\\.jacoco\\.agent[^/]*|jacocoagent|ariadne-agent\\d+)\\.jar(!/|$)");
+
+    private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
+    private static final Path JDK = Path.of(System.getProperty("java.home"));
+    private static final List<Path> OF_JVM = entries();
+    private static final CopyOnWriteArrayList<Path> ENTRIES = new CopyOnWriteArrayList<>(OF_JVM);
 
     private ClassPath() {}
 
-    /** Finds out what the JVM was started with, which no simulated thread could. */
+    /** Reads the JVM's class path, which a simulated thread could not do. */
     static void load() {}
 
     /** Adds jars and directories of classes. */
@@ -26,18 +41,74 @@ final class ClassPath {
         files.forEach(file -> ENTRIES.addIfAbsent(file.toAbsolutePath()));
     }
 
+    /** Adds the files that a launcher passed to its own class loaders instead of to the JVM. */
+    static void addEntriesOf(ClassLoader loader) {
+        add(entriesOf(loader));
+    }
+
     static boolean contains(Path path) {
-        return ENTRIES.stream().anyMatch(path::startsWith);
+        return path.startsWith(JDK) || ENTRIES.stream().anyMatch(path::startsWith);
+    }
+
+    static boolean isOfLauncher(URL resource) {
+        return LAUNCHER.matcher(resource.getPath()).find();
+    }
+
+    /** Returns the value of {@code java.class.path} for a program that a loader finds. */
+    static String property(ClassLoader loader) {
+        return entriesOf(loader).stream()
+                .map(Path::toString)
+                .filter(entry -> !LAUNCHER.matcher(entry).find())
+                .distinct()
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Replaces the real locations in a line of output with names that are the same on every computer and under every build tool. */
+    static String withStableNames(String line, String classPath) {
+        if (line.indexOf('/') < 0) {
+            return line;
+        }
+        String stable = classPath.contains(File.pathSeparator) ? line.replace(classPath, "<class path>") : line;
+        for (Path entry : ENTRIES) {
+            String real = entry.toString();
+            if (entry.getNameCount() > 1 && stable.contains(real)) {
+                stable = stable.replace(real, real.endsWith(".jar") ? "<lib>/" + entry.getFileName() : "<classes>");
+            }
+        }
+        return stable.replace(JDK.toString(), "<jdk>");
+    }
+
+    private static List<Path> entriesOf(@Nullable ClassLoader loader) {
+        if (loader == null) {
+            return List.of();
+        }
+        if (loader instanceof ProgramSpace space) {
+            return entriesOf(space.program().parent());
+        }
+        List<Path> paths = new ArrayList<>(entriesOf(loader.getParent()));
+        if (loader instanceof URLClassLoader urls) {
+            for (URL url : urls.getURLs()) {
+                if (url.getProtocol().equals("file")) {
+                    String path = URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
+                    paths.add(Path.of(path).toAbsolutePath());
+                }
+            }
+        } else if (loader == APPLICATION) {
+            paths.addAll(OF_JVM);
+        }
+        return paths;
     }
 
     private static List<Path> entries() {
-        List<Path> paths = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
-        for (String entry :
-                Splitter.on(File.pathSeparator).omitEmptyStrings().split(System.getProperty("java.class.path"))) {
-            Path path = Path.of(entry).toAbsolutePath();
-            paths.add(path);
-            if (entry.endsWith(".jar")) {
-                paths.addAll(namedBy(path));
+        List<Path> paths = new ArrayList<>();
+        for (String property : List.of("java.class.path", "jdk.module.path")) {
+            for (String entry :
+                    Splitter.on(File.pathSeparator).omitEmptyStrings().split(System.getProperty(property, ""))) {
+                Path path = Path.of(entry).toAbsolutePath().normalize();
+                paths.add(path);
+                if (entry.endsWith(".jar")) {
+                    paths.addAll(namedBy(path));
+                }
             }
         }
         return paths;

@@ -1,73 +1,169 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.base.Throwables;
-import dev.ariadne.sim.agent.ProgramClasses;
+import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.InitHooks;
+import dev.ariadne.sim.hook.StaticFields;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
-import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Initialises the classes of one machine as the JVM would (JVMS 5.5): once, by one thread, parents first. */
+/**
+ * Initializes the classes of a {@link ProgramSpace} as the JVM would (JVMS 5.5): once, on one thread, while other threads wait.
+ *
+ * <p>The classes of a test run in several processes at once. Each process then has its own copy of a class's static fields, which is swapped in
+ * when the process uses the class. Enums, and classes that the test itself initializes, have one copy for all, because their objects pass
+ * between the test and its machines.
+ */
 final class Initializers {
-    private enum State {
-        UNDER_WAY,
-        DONE,
-        FAILED,
-    }
+    /** The static state of one class in one process. */
+    private static final class Copy {
+        /** The process, or {@link InitHooks#READY} if all share this copy. */
+        final Object owner;
 
-    private static final class Entry {
-        State state = State.UNDER_WAY;
-        final @Nullable SimThread by;
-        final WaitingThreads waiting = new WaitingThreads();
+        /** The values while another copy is in the fields. */
+        @Nullable
+        Object[] saved = {};
 
-        Entry(@Nullable SimThread by) {
-            this.by = by;
+        boolean hasFailed;
+
+        Copy(Object owner) {
+            this.owner = owner;
         }
     }
 
-    private final Map<Class<?>, Entry> entries = new LinkedHashMap<>();
+    private static final class Entry {
+        final StaticFields fields;
+        final List<Copy> copies = new ArrayList<>(1);
+        final WaitingThreads waiting = new WaitingThreads();
 
-    /** How to bring each class back that has ever been initialised. */
-    private final Map<Class<?>, MethodHandle> resetters = new HashMap<>();
+        /** The copy whose values are in the fields. */
+        @Nullable
+        Copy current;
+
+        boolean isRunning;
+
+        @Nullable
+        SimThread runner;
+
+        Entry(Class<?> type) {
+            fields = new StaticFields(type);
+        }
+
+        @Nullable
+        Copy find(Object owner) {
+            for (int i = 0; i < copies.size(); i++) {
+                Copy copy = copies.get(i);
+                if (copy.owner == owner || copy.owner == InitHooks.READY) {
+                    return copy;
+                }
+            }
+            return null;
+        }
+
+        void swapOut() {
+            if (current != null) {
+                current.saved = fields.save();
+                current = null;
+                fields.clear();
+            }
+        }
+    }
+
+    private final Map<Class<?>, Entry> entries = new HashMap<>();
+    private boolean isPerProcess;
+
+    /** Gives each process its own static state, until the next {@link #reset}. */
+    void separateProcesses() {
+        isPerProcess = true;
+    }
+
+    StaticFields fields(Class<?> type) {
+        return entry(type).fields;
+    }
+
+    private synchronized Entry entry(Class<?> type) {
+        Entry entry = entries.get(type);
+        if (entry == null) {
+            entry = new Entry(type);
+            entries.put(type, entry);
+        }
+        return entry;
+    }
 
     /** See {@link dev.ariadne.sim.hook.ProgramLoader#begins}. */
     boolean begins(Class<?> type) {
         SimThread thread = Guest.current() instanceof SimThread current ? current : null;
-        Entry entry = entries.get(type);
-        if (entry == null) {
-            entries.put(type, new Entry(thread));
+        Entry entry = entry(type);
+        while (entry.isRunning && entry.runner != thread && thread != null) {
+            if (entry.runner != null && entry.runner.process() == thread.process()) {
+                entry.waiting.awaitThreads(thread);
+            } else {
+                entry.waiting.await(thread);
+            }
+        }
+        if (entry.isRunning) {
+            return false;
+        }
+        boolean isOwn = isPerProcess && thread != null && !Enum.class.isAssignableFrom(type);
+        Object owner = isOwn ? Objects.requireNonNull(thread).process() : InitHooks.READY;
+        // The test sees the values of the process that used the class last.
+        Copy copy = thread == null ? entry.current : entry.find(owner);
+        if (copy == null) {
+            entry.swapOut();
+            entry.current = new Copy(owner);
+            entry.copies.add(entry.current);
+            entry.isRunning = true;
+            entry.runner = thread;
             return true;
         }
-        while (entry.state == State.UNDER_WAY && entry.by != thread && thread != null) {
-            entry.waiting.awaitThreads(thread);
-        }
-        if (entry.state == State.FAILED) {
+        if (copy.hasFailed) {
             throw new NoClassDefFoundError("Could not initialize class " + type.getName());
+        }
+        if (copy != entry.current) {
+            entry.swapOut();
+            entry.fields.restore(copy.saved);
+            entry.fields.mark(copy.owner);
+            entry.current = copy;
         }
         return false;
     }
 
     /** See {@link dev.ariadne.sim.hook.ProgramLoader#ended}. */
     void ended(Class<?> type, @Nullable Throwable thrown) {
-        Entry entry = Objects.requireNonNull(entries.get(type), "not begun");
-        entry.state = thrown == null ? State.DONE : State.FAILED;
+        Entry entry = entry(type);
+        Copy copy = Objects.requireNonNull(entry.current, "the initializer has not begun");
+        entry.isRunning = false;
+        entry.runner = null;
         entry.waiting.wakeAll();
-        if (thrown != null) {
-            Throwables.throwIfInstanceOf(thrown, Error.class);
-            throw new ExceptionInInitializerError(thrown);
+        if (thrown == null) {
+            entry.fields.mark(copy.owner);
+            return;
         }
+        copy.hasFailed = true;
+        if (thrown instanceof Gone) { // the process died, so the next user of a shared copy must start again
+            entry.swapOut();
+            entry.copies.remove(copy);
+        }
+        Throwables.throwIfInstanceOf(thrown, Error.class);
+        throw new ExceptionInInitializerError(thrown);
     }
 
-    /** Brings all classes back to where they were. */
-    void reset() {
-        for (Class<?> type : entries.keySet()) {
-            ProgramClasses.call(resetters.computeIfAbsent(type, ProgramClasses::resetter));
+    /** Returns all classes to their uninitialized state. */
+    synchronized void reset() {
+        isPerProcess = false;
+        for (Entry entry : entries.values()) {
+            entry.fields.clear();
+            entry.copies.clear();
+            entry.current = null;
+            entry.isRunning = false;
+            entry.runner = null;
         }
-        entries.clear();
     }
 }

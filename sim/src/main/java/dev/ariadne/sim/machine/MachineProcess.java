@@ -86,7 +86,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
-        properties = SystemProperties.of(body.command(), machine.properties());
+        properties = SystemProperties.of(body.command(), space.program().classPath(), machine.properties());
         environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
         Output standard = new Output(host, "out", machine::printed);
         Output errors = new Output(host, "err", machine::printed);
@@ -156,6 +156,7 @@ final class MachineProcess implements Booted, ThreadOwner {
             GarbageHooks.processEnded(statics);
             machine.keep(failures.unreported());
             files.writeBackMappings(host.disk());
+            space.reuseObstacle().ifPresent(machine.machines()::warn);
             body.giveBack(space);
         }
     }
@@ -404,7 +405,7 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public void properties(@Nullable Properties replaced) {
-        properties = replaced == null ? SystemProperties.of(body.command(), machine.properties()) : replaced;
+        properties = replaced == null ? SystemProperties.of(body.command(), space.program().classPath(), machine.properties()) : replaced;
     }
 
     @Override

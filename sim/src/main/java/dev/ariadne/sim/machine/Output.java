@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.hook.FileHandle;
+import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.ByteArrayOutputStream;
@@ -37,8 +38,10 @@ final class Output extends OutputStream {
         if (b == '\n') {
             String text = line.toString(StandardCharsets.UTF_8);
             line.reset();
+            Guest guest = Guest.current();
             SimThread.simulate(() -> {
-                host.trace().record(host.worldNow(), kind, host.id(), host.id(), 0, text);
+                String classPath = guest == null ? "" : guest.properties().getProperty("java.class.path", "");
+                host.trace().record(host.worldNow(), kind, host.id(), host.id(), 0, ClassPath.withStableNames(text, classPath));
                 reader.accept(text);
             });
         } else if (b != '\r') {

@@ -2,67 +2,66 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.InterfaceState;
 import dev.ariadne.sim.agent.ProgramClasses;
+import dev.ariadne.sim.agent.RewrittenClass;
+import dev.ariadne.sim.agent.SharedClasses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.util.ArrayDeque;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where a program's classes come from, and the {@link ProgramSpace}s that no machine uses at the moment. */
+/** Reads and rewrites the classes of a program for all runs, and keeps the {@link ProgramSpace}s that no process is using. */
 final class ProgramSource {
-    /** What test and machine share, beside the JDK. */
-    private static final List<String> SHARED = List.of(
-            "java.",
-            "javax.",
-            "jdk.",
-            "sun.",
-            "com.sun.",
-            "dev.ariadne.sim.",
-            "dev.ariadne.checker.",
-            "org.junit.",
-            "org.opentest4j.",
-            "org.assertj.",
-            "org.jspecify.",
-            "net.jqwik.");
+    /** A class file, and the jar or directory that contains it. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record ClassFile(byte[] bytes, CodeLocation location) {}
 
-    private static final byte[] NONE = new byte[0];
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Rewriting(byte[] input, RewrittenClass output) {}
 
     private final ClassLoader parent;
+    private final String classPath;
     private final ProgramClasses classes;
-
-    /** Rewritten classes by their internal names. */
-    private final Map<String, byte[]> rewritten = new ConcurrentHashMap<>();
-
+    private final Map<String, Optional<ClassFile>> files = new ConcurrentHashMap<>();
+    private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
+    private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
     private final ArrayDeque<ProgramSpace> idle = new ArrayDeque<>();
 
     /**
-     * @param parent finds the classes, none of which machines get as it has them
-     * @param interleavesFields whether another thread may go on wherever a field is read or written
+     * @param parent finds the class files and resources
+     * @param interleavesFields whether every field access is a scheduling point
      */
     ProgramSource(ClassLoader parent, boolean interleavesFields) {
         this.parent = parent;
-        classes = new ProgramClasses(this::file, type -> !isShared(type.replace('/', '.')), interleavesFields);
+        ClassPath.addEntriesOf(parent);
+        classPath = ClassPath.property(parent);
+        classes = new ProgramClasses(this::bytes, type -> !SharedClasses.contains(type), interleavesFields);
     }
 
-    /** Whether a class is one that machines have from the parent, such as those of the JDK. */
+    /** Whether machines use the test's own copy of a class, as they do for the JDK. */
     static boolean isShared(String className) {
-        return SHARED.stream().anyMatch(className::startsWith);
+        return SharedClasses.contains(className.replace('.', '/'));
     }
 
     ClassLoader parent() {
         return parent;
     }
 
+    /** Returns the value of {@code java.class.path}. */
+    String classPath() {
+        return classPath;
+    }
+
     ProgramClasses classes() {
         return classes;
     }
 
-    /** Classes for one machine, until it gives them back. */
+    /** Returns classes for one process, which must give them back when it ends. */
     ProgramSpace take() {
         ProgramSpace space;
         synchronized (idle) {
@@ -71,53 +70,64 @@ final class ProgramSource {
         return space == null ? new ProgramSpace(this) : space;
     }
 
+    /** Returns classes for one run of a test, and for the processes that run its code. */
+    ProgramSpace takeForTest() {
+        ProgramSpace space = take();
+        space.separateProcesses();
+        return space;
+    }
+
     void giveBack(ProgramSpace space) {
-        if (!classes.areReusable()) {
-            return;
-        }
-        space.reset();
-        synchronized (idle) {
-            idle.push(space);
+        if (space.reuseObstacle().isEmpty()) {
+            space.reset();
+            synchronized (idle) {
+                idle.push(space);
+            }
         }
     }
 
-    byte @Nullable [] rewritten(String type) {
-        byte[] known = rewritten.get(type);
+    /** Rewrites a reusable class. The input differs from the file on the class path if another agent has changed it. */
+    RewrittenClass rewrite(String type, byte[] input) {
+        Rewriting known = rewritings.get(type);
+        if (known == null || !Arrays.equals(known.input, input)) {
+            byte[] original = bytes(type);
+            known = new Rewriting(
+                    original != null && Arrays.equals(original, input) ? original : input,
+                    classes.rewriteReusable(input));
+            rewritings.put(type, known);
+        }
+        return known.output;
+    }
+
+    private byte @Nullable [] bytes(String type) {
+        return file(type).map(ClassFile::bytes).orElse(null);
+    }
+
+    /** Returns the file of a class on the class path, by its internal name. */
+    Optional<ClassFile> file(String type) {
+        Optional<ClassFile> known = files.get(type);
         if (known == null) {
-            byte[] file = file(type);
-            known = file == null ? NONE : classes.rewrite(file);
-            rewritten.put(type, known);
+            known = read(type);
+            files.put(type, known);
         }
-        return known == NONE ? null : known;
+        return known;
     }
 
-    private byte @Nullable [] file(String type) {
+    private Optional<ClassFile> read(String type) {
         String ofInterface = InterfaceState.interfaceOf(type);
         if (ofInterface != null) {
-            byte[] file = file(ofInterface);
-            return file == null ? null : InterfaceState.make(file);
+            return file(ofInterface).map(file -> new ClassFile(InterfaceState.make(file.bytes), file.location));
         }
-        try (InputStream in = parent.getResourceAsStream(type + ".class")) {
-            return in == null ? null : in.readAllBytes();
+        String name = type + ".class";
+        URL url = parent.getResource(name);
+        try (InputStream in = url == null ? parent.getResourceAsStream(name) : url.openStream()) {
+            if (in == null) {
+                return Optional.empty();
+            }
+            String root = url == null ? "" : CodeLocation.rootOf(url, name);
+            return Optional.of(new ClassFile(in.readAllBytes(), locations.computeIfAbsent(root, CodeLocation::new)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** The directory or jar that a class comes from. */
-    @Nullable
-    URL source(String type) {
-        URL url = parent.getResource(type + ".class");
-        if (url == null) {
-            return null;
-        }
-        String text = url.toString();
-        String end = "/" + type + ".class";
-        String folder = text.endsWith(end) ? text.substring(0, text.length() - end.length() + 1) : text;
-        try {
-            return new URL(folder.startsWith("jar:") ? folder.substring(4, folder.lastIndexOf("!/")) : folder);
-        } catch (MalformedURLException e) {
-            return null;
         }
     }
 }

@@ -1,54 +1,90 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.agent.InterfaceState;
 import dev.ariadne.sim.agent.ProgramClasses;
+import dev.ariadne.sim.agent.RewrittenClass;
 import dev.ariadne.sim.hook.ClassCaches;
+import dev.ariadne.sim.hook.ClassShape;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.HashHooks;
 import dev.ariadne.sim.hook.ProgramLoader;
+import dev.ariadne.sim.hook.ProgramLoaders;
+import dev.ariadne.sim.hook.StaticFields;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of a program as one machine has them, with static state of its own. They outlive the machine: its successor, or that of
- * another run, initialises them anew, and finds them compiled.
+ * The system class loader of a process. It outlives the process unless the program could notice: a later process initializes the same classes
+ * again and finds them compiled.
  */
 final class ProgramSpace extends ClassLoader implements ProgramLoader {
     static {
         registerAsParallelCapable();
     }
 
+    /** Makes the JVM reject a class. If a transformer throws instead, the JVM defines the class unchanged and it runs unsimulated. */
+    private static final byte[] INVALID_CLASS = {0};
+
     private final ProgramSource program;
-    private final List<Class<?>> defined = new ArrayList<>();
     private final Initializers initializers = new Initializers();
+    private final Map<CodeLocation, ProtectionDomain> domains = new ConcurrentHashMap<>();
+
+    /** Internal names of the classes that this loader has read from the class path. */
+    private final Set<String> fromClassPath = ConcurrentHashMap.newKeySet();
+
+    private final List<Class<?>> defined = Collections.synchronizedList(new ArrayList<>());
+    private volatile @Nullable String reuseObstacle;
 
     ProgramSpace(ProgramSource program) {
-        super(program.parent());
+        super("app", getPlatformClassLoader());
         this.program = program;
-        setDefaultAssertionStatus(true); // whichever way the JVM was started
+        ProgramLoaders.inheritServices(this, getSystemClassLoader());
+        setDefaultAssertionStatus(true); // regardless of the JVM's options
     }
 
     ProgramSource program() {
         return program;
     }
 
-    /** Forgets all static state, for the next machine. */
+    /** See {@link Initializers#separateProcesses}. */
+    void separateProcesses() {
+        initializers.separateProcesses();
+    }
+
+    /** Returns a warning that says why no later process can use these classes, if that is so. */
+    Optional<String> reuseObstacle() {
+        return Optional.ofNullable(reuseObstacle);
+    }
+
+    private void preventReuse(String reason) {
+        if (reuseObstacle == null) {
+            reuseObstacle = "Class reuse is off, so each start loads all classes again: " + reason + ".";
+        }
+    }
+
+    /** Clears all static state for the next process. */
     void reset() {
         initializers.reset();
         defined.forEach(ClassCaches::forget);
+        clearAssertionStatus();
+        setDefaultAssertionStatus(true);
     }
+
+    // Initialization.
 
     @Override
     public boolean begins(Class<?> type) {
@@ -62,80 +98,148 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
 
     @Override
     public void initialize(Class<?> type) {
-        if (program.classes().isInitialized(type)) {
-            ProgramClasses.initialize(type);
-        }
-        String holder = program.classes().holder(type);
-        if (holder != null) {
-            initializeFields(type, holder);
+        Class<?> storage = storage(type);
+        ClassShape shape = ProgramLoaders.shape(storage);
+        if (shape != null && shape.hasCheck) {
+            StaticFields fields = initializers.fields(storage);
+            fields.initialize();
+            if (storage != type) {
+                fields.copyTo(type);
+            }
         }
     }
 
-    private void initializeFields(Class<?> ofInterface, String holder) {
+    @Override
+    public Class<?> storage(Class<?> type) {
+        ClassShape shape = type.isInterface() ? ProgramLoaders.shape(type) : null;
+        String holder = shape != null && shape.isReusable ? program.classes().holder(type) : null;
         try {
-            Class<?> fields = loadClass(holder);
-            ProgramClasses.initialize(fields);
-            SimThread.simulate(() -> InterfaceState.show(ofInterface, fields));
+            return holder == null ? type : loadClass(holder);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }
     }
 
+    // Classes.
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.inside = true;
-        }
+        Guest.beginOutside();
         try {
             if (ProgramSource.isShared(name)) {
-                return getParent().loadClass(name);
+                return program.parent().loadClass(name);
             }
             synchronized (getClassLoadingLock(name)) {
-                Class<?> there = findLoadedClass(name);
-                return there != null ? there : define(name);
+                Class<?> loaded = findLoadedClass(name);
+                return loaded != null ? loaded : findClass(name);
             }
         } finally {
-            if (guest != null) {
-                guest.inside = false;
-            }
+            Guest.endOutside();
         }
     }
 
-    private Class<?> define(String name) throws ClassNotFoundException {
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/');
-        byte[] file = program.rewritten(path);
+        ProgramSource.ClassFile file = name.contains("/") ? null : program.file(path).orElse(null);
         if (file == null) {
-            throw new ClassNotFoundException(name);
+            return getParent().loadClass(name); // agents add classes to the boot class path
         }
-        int dot = name.lastIndexOf('.');
-        if (dot > 0 && getDefinedPackage(name.substring(0, dot)) == null) {
-            definePackage(name.substring(0, dot), null, null, null, null, null, null, null);
-        }
-        URL source = program.source(path);
-        CodeSource code = new CodeSource(source, (Certificate @Nullable []) null);
-        Class<?> type = defineClass(name, file, 0, file.length, new ProtectionDomain(code, null, this, null));
+        definePackageOf(name, file.location());
+        ProtectionDomain domain = domains.computeIfAbsent(
+                file.location(), location -> new ProtectionDomain(location.codeSource(), null, this, null));
+        fromClassPath.add(path);
+        Class<?> type = defineClass(name, file.bytes(), 0, file.bytes().length, domain);
         HashHooks.settle(type);
-        synchronized (defined) {
-            defined.add(type);
-        }
+        defined.add(type);
         return type;
     }
 
-    @Override
-    public @Nullable URL getResource(String name) {
-        return SimThread.simulate(() -> super.getResource(name));
+    private synchronized void definePackageOf(String className, CodeLocation location) {
+        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        if (!name.isEmpty() && getDefinedPackage(name) == null) {
+            definePackage(
+                    name,
+                    location.attribute(name, Attributes.Name.SPECIFICATION_TITLE),
+                    location.attribute(name, Attributes.Name.SPECIFICATION_VERSION),
+                    location.attribute(name, Attributes.Name.SPECIFICATION_VENDOR),
+                    location.attribute(name, Attributes.Name.IMPLEMENTATION_TITLE),
+                    location.attribute(name, Attributes.Name.IMPLEMENTATION_VERSION),
+                    location.attribute(name, Attributes.Name.IMPLEMENTATION_VENDOR),
+                    null);
+        }
     }
 
     @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-        return SimThread.simulate(() -> {
-            try {
-                return Collections.enumeration(Collections.list(super.getResources(name)));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+    public byte[] rewrite(ClassLoader definer, byte[] file, Definition definition) {
+        String type = "a class";
+        try {
+            type = ProgramClasses.nameOf(file);
+            if (definition == Definition.HIDDEN && type.contains("$$Lambda")) {
+                return file; // it only calls a method that is already rewritten
             }
+            RewrittenClass rewritten = definer == this && definition != Definition.HIDDEN
+                    ? rewriteOwn(type, file, definition)
+                    : program.classes().rewriteDynamic(file);
+            ProgramLoaders.remember(definer, type.replace('/', '.'), rewritten.shape());
+            return rewritten.file();
+        } catch (RuntimeException | StackOverflowError e) {
+            Guest guest = Guest.of(Thread.currentThread());
+            if (guest != null) {
+                guest.warn("cannot rewrite " + type.replace('/', '.') + ", so loading it fails: " + e);
+            }
+            return INVALID_CLASS;
+        }
+    }
+
+    private RewrittenClass rewriteOwn(String type, byte[] file, Definition definition) {
+        boolean isProxy = !fromClassPath.contains(type) && ProgramClasses.isProxy(file);
+        if (definition == Definition.REDEFINED) {
+            preventReuse("an agent, such as Mockito's, changes the program's classes");
+        } else if (!fromClassPath.contains(type) && !isProxy) {
+            preventReuse("the program generates classes at run time");
+        }
+        if (!isProxy && program.file(type).isEmpty()) {
+            return program.classes().rewriteDynamic(file);
+        }
+        RewrittenClass rewritten = program.rewrite(type, file);
+        for (String bootstrap : rewritten.retainingBootstraps()) {
+            preventReuse("the program links calls with " + bootstrap.replace('/', '.'));
+        }
+        return rewritten;
+    }
+
+    // Resources.
+
+    @Override
+    public @Nullable URL getResource(String name) {
+        return SimThread.simulate(() -> {
+            URL first = program.parent().getResource(name);
+            return first == null || !ClassPath.isOfLauncher(first)
+                    ? first
+                    : visibleResources(name).stream().findFirst().orElse(null);
         });
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) {
+        return SimThread.simulate(() -> Collections.enumeration(visibleResources(name)));
+    }
+
+    private List<URL> visibleResources(String name) {
+        try {
+            List<URL> all = Collections.list(program.parent().getResources(name));
+            all.removeIf(ClassPath::isOfLauncher);
+            return all;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The JDK calls this for resources of the unnamed module. */
+    @Override
+    protected @Nullable URL findResource(String name) {
+        return getResource(name);
     }
 
     @Override

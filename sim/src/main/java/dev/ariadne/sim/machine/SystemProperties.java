@@ -49,7 +49,6 @@ final class SystemProperties {
                 .put("java.vm.specification.vendor", SPECIFICATION_VENDOR)
                 .put("java.vm.specification.version", String.valueOf(FEATURE))
                 .put("java.class.version", (44 + FEATURE) + ".0")
-                .put("java.class.path", "")
                 .put("java.library.path", "/usr/java/packages/lib:/usr/lib64:/lib64:/lib:/usr/lib")
                 .put("java.io.tmpdir", "/tmp")
                 .put("jdk.debug", "release")
@@ -89,10 +88,11 @@ final class SystemProperties {
      * @param command the main class and its arguments
      * @param overrides the properties that the test has set
      */
-    static Properties of(List<String> command, Map<String, String> overrides) {
+    static Properties of(List<String> command, String classPath, Map<String, String> overrides) {
         Properties all = new Properties();
         STANDARD.forEach(all::setProperty);
         all.setProperty("sun.java.command", String.join(" ", command));
+        all.setProperty("java.class.path", classPath);
         overrides.forEach(all::setProperty);
         return all;
     }

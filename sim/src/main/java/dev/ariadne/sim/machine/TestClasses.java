@@ -58,7 +58,7 @@ public final class TestClasses implements AutoCloseable {
      */
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
         return new TestClasses(
-                Machines.source(test.getClassLoader(), interleavesFields).take());
+                Machines.source(test.getClassLoader(), interleavesFields).takeForTest());
     }
 
     /** Returns the loader of these classes. */

@@ -367,6 +367,9 @@ public final class Monitors {
     }
 
     private @Nullable Monitor find(Object object) {
+        if (!areShared && HashHooks.hasNoHash(object)) {
+            return null; // Assigning a hash here would depend on which objects the JDK's caches happen to lock.
+        }
         int hash = hash(object);
         for (int at = hash & (table.length - 1); ; at = (at + 1) & (table.length - 1)) {
             Monitor monitor = table[at];

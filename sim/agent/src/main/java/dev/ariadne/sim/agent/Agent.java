@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent;
 
+import dev.ariadne.sim.hook.IndirectCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
@@ -32,7 +34,9 @@ public final class Agent {
         "java.net",
         "java.util",
         "java.util.concurrent.locks",
+        "jdk.internal.access",
         "jdk.internal.misc",
+        "jdk.internal.module",
         "jdk.internal.vm",
         "sun.net.spi",
         "sun.net.www.http",
@@ -74,16 +78,14 @@ public final class Agent {
                 Class.forName(
                         file.substring(0, file.length() - ".class".length()).replace('/', '.'), isForThisJdk, null);
             }
+            registerIndirectCalls(rules);
             Transformer transformer = new Transformer(rules, hierarchy);
-            transformer.warmUp();
+            transformer.warmUp(Objects.requireNonNull(file("java/util/Timer")));
             rules.load();
             instrumentation.addTransformer(transformer, true);
             List<Class<?>> loaded = new ArrayList<>();
             for (Class<?> type : instrumentation.getAllLoadedClasses()) {
-                if (isOfJdk(type.getClassLoader())
-                        && instrumentation.isModifiableClass(type)
-                        && (Thread.class.isAssignableFrom(type)
-                                || rules.concerns(type.getName().replace('.', '/')))) {
+                if (instrumentation.isModifiableClass(type) && transformer.concerns(type)) {
                     loaded.add(type);
                 }
             }
@@ -116,8 +118,12 @@ public final class Agent {
         instrumentation.redefineModule(base, Set.of(), packages, packages, Set.of(), Map.of());
     }
 
-    private static boolean isOfJdk(@Nullable ClassLoader loader) {
-        return loader == null || loader == ClassLoader.getPlatformClassLoader();
+    private static void registerIndirectCalls(Rules rules) {
+        rules.calls.forEach((method, hook) -> {
+            if (method.startsWith("java/")) {
+                IndirectCalls.register(method, hook.owner().replace('/', '.') + "." + hook.name());
+            }
+        });
     }
 
     private static byte @Nullable [] file(String type) {
@@ -125,76 +131,6 @@ public final class Agent {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Rewrites classes of the JDK as they are loaded, and those loaded before when asked to. */
-    private static final class Transformer implements ClassFileTransformer {
-        private static final byte[] INITIALIZER = "<clinit>".getBytes(StandardCharsets.US_ASCII);
-
-        private final Rules rules;
-        private final Hierarchy hierarchy;
-
-        /** Classes that were rewritten before they were loaded. */
-        private final Set<String> rewrittenFirst = ConcurrentHashMap.newKeySet();
-
-        /** The first thing that went wrong; the JVM would say nothing of it. */
-        @Nullable
-        volatile RuntimeException failure;
-
-        Transformer(Rules rules, Hierarchy hierarchy) {
-            this.rules = rules;
-            this.hierarchy = hierarchy;
-        }
-
-        private boolean concerns(String type, byte[] file) {
-            return rules.concerns(type)
-                    || hasInitializer(file)
-                    || type.equals("java/lang/Thread")
-                    || hierarchy.isThread(String.valueOf(new ClassReader(file).getSuperName()));
-        }
-
-        /** Whether the file of a class has the name of a static initialiser in it. */
-        private static boolean hasInitializer(byte[] file) {
-            for (int i = 0; i + INITIALIZER.length <= file.length; i++) {
-                if (file[i] == '<'
-                        && Arrays.equals(file, i, i + INITIALIZER.length, INITIALIZER, 0, INITIALIZER.length)) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        /** Loads all that rewriting needs, since what it loads while it rewrites would go unseen. */
-        void warmUp() throws IOException {
-            byte[] file = file("java/util/Timer");
-            if (file != null) {
-                JdkClass.rewrite(file, rules, hierarchy, "java/util/Timer", false);
-            }
-            rules.matched.clear();
-        }
-
-        @Override
-        public byte @Nullable [] transform(
-                @Nullable Module module,
-                @Nullable ClassLoader loader,
-                @Nullable String type,
-                @Nullable Class<?> redefined,
-                @Nullable ProtectionDomain domain,
-                byte[] file) {
-            if (!isOfJdk(loader) || type == null || type.startsWith(Rules.HOOKS) || !concerns(type, file)) {
-                return null;
-            }
-            try {
-                boolean isLoaded = redefined != null && !rewrittenFirst.contains(type);
-                if (!isLoaded) {
-                    rewrittenFirst.add(type);
-                }
-                return JdkClass.rewrite(file, rules, hierarchy, type, isLoaded);
-            } catch (RuntimeException e) {
-                failure = new IllegalStateException("cannot instrument " + type + " of JDK " + Runtime.version(), e);
-                return null;
-            }
         }
     }
 }

@@ -2,14 +2,19 @@ package dev.ariadne.sim.agent;
 
 import dev.ariadne.sim.agent.Rules.Hook;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Turns calls for which there is a rule, and method references to them, into calls of hooks. */
+/** Replaces calls that have a rule, and method references to them, with calls of hooks. */
 class CallRewriter extends MethodVisitor {
     private static final String THREAD = "java/lang/Thread";
+    private static final String OBJECT = "java/lang/Object";
+    private static final String HASH_CODE = "hashCode()I";
 
     final Rules rules;
 
@@ -33,12 +38,45 @@ class CallRewriter extends MethodVisitor {
         super.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
     }
 
+    /** Rewrites only the calls and field accesses of a class. */
+    static byte[] rewrite(ClassReader reader, Rules rules, Hierarchy hierarchy) {
+        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        reader.accept(new CallsOnly(writer, rules, hierarchy, reader.getClassName()), 0);
+        return writer.toByteArray();
+    }
+
+    private static final class CallsOnly extends ClassVisitor {
+        private final Rules rules;
+        private final Hierarchy hierarchy;
+        private final String name;
+
+        CallsOnly(ClassVisitor next, Rules rules, Hierarchy hierarchy, String name) {
+            super(Opcodes.ASM9, next);
+            this.rules = rules;
+            this.hierarchy = hierarchy;
+            this.name = name;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String method, String descriptor, @Nullable String signature, String @Nullable [] thrown) {
+            MethodVisitor next = super.visitMethod(access, method, descriptor, signature, thrown);
+            return new CallRewriter(next, rules, hierarchy, name, method + descriptor);
+        }
+    }
+
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        String declaring = declaring(type, name + descriptor);
-        Hook hook = opcode == Opcodes.INVOKESPECIAL && !isOwnOnly(declaring, name)
-                ? null
-                : hookFor(declaring, name + descriptor);
+        String called = name + descriptor;
+        boolean isSpecial = opcode == Opcodes.INVOKESPECIAL;
+        if (called.equals(HASH_CODE) && opcode != Opcodes.INVOKESTATIC && !type.equals("java/lang/String")) {
+            super.visitInsn(Opcodes.DUP);
+            call(Rules.hook(isSpecial ? "HashHooks.prepareIdentity" : "HashHooks.prepare"), "(L" + OBJECT + ";)V");
+            super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+            return;
+        }
+        String declaring = declaring(type, called);
+        Hook hook = isSpecial ? superHookFor(declaring, called) : hookFor(declaring, called);
         if (hook == null) {
             if (rules.refused.contains(type + "." + name + descriptor)
                     || (rules.leadsOut(type, name) && hierarchy.isNative(type, name + descriptor))) {
@@ -57,18 +95,32 @@ class CallRewriter extends MethodVisitor {
         }
     }
 
-    /** Whether a call that goes past overriding methods meets no other method than an ordinary one. */
-    private static boolean isOwnOnly(String type, String name) {
-        return name.startsWith("notify") || name.equals("wait") || type.equals("java/io/RandomAccessFile");
+    private @Nullable Hook superHookFor(String type, String called) {
+        Hook hook = rules.superCalls.get(type + "." + called);
+        return hook == null && isMonitorMethod(called) ? hookFor(type, called) : hook;
     }
 
-    /** The class of the JDK whose method is called, where it is called through one of the program's. */
+    private static boolean isMonitorMethod(String called) {
+        return switch (called) {
+            case "wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V" -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns the JDK class that declares a method with a rule, if the call names one of its subclasses, and otherwise the named class. */
     private String declaring(String type, String called) {
-        if (type.startsWith("java/") || type.startsWith("[") || !rules.calledMethods.contains(called)) {
+        if (isMonitorMethod(called) || (called.equals(HASH_CODE) && !type.equals("java/lang/String"))) {
+            return OBJECT;
+        }
+        if (type.startsWith("[") || !rules.calledMethods.contains(called) || rules.calls.containsKey(type + "." + called)) {
             return type;
         }
         String inherited = hierarchy.inherits(type, called);
-        return inherited == null ? type : hierarchy.isThread(inherited) ? THREAD : inherited;
+        if (inherited == null) {
+            return type;
+        }
+        boolean isOfThread = hierarchy.isThread(inherited) && !hierarchy.declares(inherited, called);
+        return isOfThread ? THREAD : inherited;
     }
 
     private @Nullable Hook hookFor(String type, String called) {
@@ -95,24 +147,44 @@ class CallRewriter extends MethodVisitor {
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         Object[] rewritten = arguments.clone();
+        String site = descriptor;
         for (int i = 0; i < rewritten.length; i++) {
             if (rewritten[i] instanceof Handle handle) {
-                rewritten[i] = hooked(handle);
+                Handle hooked = hooked(handle);
+                rewritten[i] = hooked;
+                if (hooked != handle && bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+                    site = capturing(descriptor, hooked);
+                }
             }
         }
-        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, rewritten);
+        super.visitInvokeDynamicInsn(name, site, bootstrap, rewritten);
+    }
+
+    /** A receiver that a method reference captures must have exactly the type of the hook's first parameter. */
+    private static String capturing(String site, Handle hook) {
+        Type[] captured = Type.getArgumentTypes(site);
+        System.arraycopy(Type.getArgumentTypes(hook.getDesc()), 0, captured, 0, captured.length);
+        return Type.getMethodDescriptor(Type.getReturnType(site), captured);
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        boolean isStaticHandle = value instanceof Handle handle && handle.getTag() == Opcodes.H_INVOKESTATIC;
+        super.visitLdcInsn(isStaticHandle ? hooked((Handle) value) : value);
     }
 
     private Handle hooked(Handle handle) {
         boolean isStatic = handle.getTag() == Opcodes.H_INVOKESTATIC;
-        if (!isStatic && handle.getTag() != Opcodes.H_INVOKEVIRTUAL) {
+        if (!isStatic && handle.getTag() != Opcodes.H_INVOKEVIRTUAL && handle.getTag() != Opcodes.H_INVOKEINTERFACE) {
             return handle;
         }
-        Hook hook = rules.calls.get(handle.getOwner() + "." + handle.getName() + handle.getDesc());
+        String called = handle.getName() + handle.getDesc();
+        String declaring = isStatic && called.equals(HASH_CODE) ? handle.getOwner() : declaring(handle.getOwner(), called);
+        Hook hook = rules.calls.get(declaring + "." + called);
         if (hook == null) {
             return handle;
         }
-        String descriptor = isStatic ? handle.getDesc() : withReceiver(handle.getOwner(), handle.getDesc());
+        String descriptor = isStatic ? handle.getDesc() : withReceiver(declaring, handle.getDesc());
         return new Handle(Opcodes.H_INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
     }
 }

@@ -63,9 +63,10 @@ final class FileRules {
         }
         rules.callWithin(RANDOM + "implReadLine()Ljava/lang/String;", RANDOM + "read0()I", "StreamHooks.readNext");
         // Native in some releases, so that there is no body to answer in.
-        rules.call(RANDOM + "getFilePointer()J", "StreamHooks.getFilePointer");
-        rules.call(RANDOM + "length()J", "StreamHooks.length");
-        rules.call(RANDOM + "setLength(J)V", "StreamHooks.setLength");
+        for (String method : new String[] {"getFilePointer()J", "length()J", "setLength(J)V"}) {
+            rules.call(RANDOM + method, "StreamHooks." + name(method));
+            rules.callSuper(RANDOM + method, "SuperFileHooks." + name(method));
+        }
     }
 
     private static void stream(Rules rules, String type, String method) {

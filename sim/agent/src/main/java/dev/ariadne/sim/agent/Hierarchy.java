@@ -23,15 +23,58 @@ final class Hierarchy {
     /** Whether a class, by its internal name, is part of the program. */
     private final Predicate<String> isOfProgram;
 
-    /** Whether a call site of the program keeps constants of enumerations that it has once looked up. */
-    volatile boolean keepsConstants;
+    /** Knows the shared classes; null if this hierarchy reads them itself. */
+    private final @Nullable Hierarchy base;
 
     private final Map<String, Info> known = new ConcurrentHashMap<>();
 
     Hierarchy(Function<String, byte @Nullable []> files, Predicate<String> isOfProgram) {
+        this(files, isOfProgram, null);
+    }
+
+    private Hierarchy(
+            Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, @Nullable Hierarchy base) {
         this.files = files;
         this.isOfProgram = isOfProgram;
+        this.base = base;
         known.put("java/lang/Object", NOTHING);
+    }
+
+    /** Returns a hierarchy that knows the shared classes and one program class. Asking a program's own loader for others would run its code. */
+    Hierarchy withOnly(ClassReader reader) {
+        Hierarchy only = new Hierarchy(type -> null, isOfProgram, this);
+        only.addIfUnknown(reader);
+        return only;
+    }
+
+    /** Adds a class that has no file. */
+    void addIfUnknown(ClassReader reader) {
+        if (info(reader.getClassName()) == NOTHING) {
+            known.put(reader.getClassName(), read(reader));
+        }
+    }
+
+    boolean isOfProgram(String type) {
+        return !type.startsWith("[") && isOfProgram.test(type);
+    }
+
+    boolean declares(String type, String method) {
+        return info(type).methods.contains(method);
+    }
+
+    /** Whether the search for a method reaches a program class that this hierarchy does not know. */
+    boolean isUnresolved(String type, String method) {
+        for (String at = type; at != null && isOfProgram(at) && !declares(at, method); at = info(at).parent) {
+            if (info(at) == NOTHING) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a class extends {@link Thread} or has an unknown superclass. */
+    boolean mayBeThread(String type) {
+        return isThread(type) || isUnresolved(type, "");
     }
 
     /** Whether a class is {@link Thread} or extends it. */
@@ -119,7 +162,7 @@ final class Hierarchy {
     private Info info(String type) {
         Info info = known.get(type);
         if (info == null) {
-            info = read(type);
+            info = base != null && !isOfProgram(type) ? base.info(type) : read(type);
             known.put(type, info);
         }
         return info;
@@ -127,11 +170,12 @@ final class Hierarchy {
 
     private Info read(String type) {
         byte[] file = type.startsWith("[") ? null : files.apply(type);
-        if (file == null) {
-            return NOTHING;
-        }
+        return file == null ? NOTHING : read(new ClassReader(file));
+    }
+
+    private static Info read(ClassReader file) {
         Reader reader = new Reader();
-        new ClassReader(file).accept(reader, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        file.accept(reader, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return reader.info;
     }
 

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.agent;
 
-import java.lang.reflect.Field;
-import jdk.internal.misc.Unsafe;
+import dev.ariadne.sim.hook.StaticFields;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -64,7 +63,7 @@ public final class InterfaceState {
                 String @Nullable [] interfaces) {
             version = classVersion & 0xffff;
             int flags = Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_SUPER;
-            super.visit(classVersion, flags, holder(name), null, "java/lang/Object", null);
+            super.visit(version < Opcodes.V1_5 ? Opcodes.V1_5 : classVersion, flags, holder(name), null, "java/lang/Object", null);
         }
 
         @Override
@@ -116,47 +115,8 @@ public final class InterfaceState {
         public void visitInnerClass(String inner, @Nullable String outer, @Nullable String simple, int access) {}
     }
 
-    /** Shows the values to who reads fields of the interface by reflection. */
+    /** Copies the values to the fields of the interface, where reflection and method handles read them. */
     public static void show(Class<?> ofInterface, Class<?> holder) {
-        for (Field field : holder.getFields()) {
-            if (!field.getName().startsWith("$ariadne$")) {
-                try {
-                    show(ofInterface.getDeclaredField(field.getName()), field.get(null));
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-        }
-    }
-
-    private static void show(Field field, @Nullable Object value) {
-        Unsafe unsafe = Unsafe.getUnsafe();
-        Object base = unsafe.staticFieldBase(field);
-        long offset = unsafe.staticFieldOffset(field);
-        if (value instanceof Boolean bit && field.getType().isPrimitive()) {
-            unsafe.putBoolean(base, offset, bit);
-        } else if (value instanceof Character letter && field.getType().isPrimitive()) {
-            unsafe.putChar(base, offset, letter);
-        } else if (value instanceof Number number && field.getType().isPrimitive()) {
-            show(unsafe, base, offset, number);
-        } else {
-            unsafe.putReference(base, offset, value);
-        }
-    }
-
-    private static void show(Unsafe unsafe, Object base, long offset, Number number) {
-        if (number instanceof Byte) {
-            unsafe.putByte(base, offset, number.byteValue());
-        } else if (number instanceof Short) {
-            unsafe.putShort(base, offset, number.shortValue());
-        } else if (number instanceof Integer) {
-            unsafe.putInt(base, offset, number.intValue());
-        } else if (number instanceof Long) {
-            unsafe.putLong(base, offset, number.longValue());
-        } else if (number instanceof Float) {
-            unsafe.putFloat(base, offset, number.floatValue());
-        } else {
-            unsafe.putDouble(base, offset, number.doubleValue());
-        }
+        new StaticFields(holder).copyTo(ofInterface);
     }
 }

@@ -137,7 +137,9 @@ final class JdkClass extends ClassVisitor {
 
         /** Returns at once what the hook answers, if the test says so. Nothing is on the stack yet, and no local has changed. */
         private void answer(Answer answer) {
-            if (answer.testsReceiver() && !isStatic) {
+            if (answer.tested() == Rules.Tested.ARGUMENTS) {
+                callWithAll(answer.test(), Type.BOOLEAN_TYPE);
+            } else if (answer.tested() == Rules.Tested.RECEIVER && !isStatic) {
                 super.visitVarInsn(Opcodes.ALOAD, 0);
                 call(answer.test(), Type.getMethodDescriptor(Type.BOOLEAN_TYPE, shown(Type.getObjectType(owner))));
             } else {
@@ -261,7 +263,9 @@ final class JdkClass extends ClassVisitor {
         /** A type as hooks know it: what is internal to the JDK is an object to them. */
         private Type shown(Type type) {
             boolean isInternal = type.getSort() == Type.OBJECT
-                    && !(type.getInternalName().startsWith("java/") && hierarchy.isPublic(type.getInternalName()));
+                    && !(type.getInternalName().startsWith("java/")
+                            && !type.getInternalName().startsWith("java/lang/foreign/") // hooks compile against JDK 17
+                            && hierarchy.isPublic(type.getInternalName()));
             return isInternal ? Type.getObjectType("java/lang/Object") : type;
         }
 

@@ -13,6 +13,8 @@ final class JdkRequirements {
             Set.of("java/lang/Thread.interrupt()V"),
             Set.of("java/lang/Thread.isInterrupted()Z"),
             Set.of("java/lang/Thread.interrupted()Z"),
+            Set.of("java/lang/ClassLoader.nameAndId(Ljava/lang/ClassLoader;)Ljava/lang/String;"),
+            Set.of("java/lang/invoke/DirectMethodHandle.staticBase(Ljava/lang/Object;)Ljava/lang/Object;"),
             Set.of("java/util/Random.seedUniquifier()J"));
 
     private JdkRequirements() {}

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.agent;
 
-import java.util.List;
-
 /** The rules for threads, time, chance and the process. Signatures that differ between releases stand side by side. */
 final class JdkRules {
     /** Whether {@code hook.Continuations} are there: before, code that holds a monitor could not be left. */
@@ -14,7 +12,7 @@ final class JdkRules {
         time(rules);
         monitors(rules);
         chance(rules);
-        reflection(rules);
+        ClassRules.add(rules);
         internals(rules);
         ThreadRules.add(rules);
         GarbageRules.add(rules);
@@ -65,7 +63,6 @@ final class JdkRules {
         rules.after("java/lang/StackTraceElement.computeFormat()V", "Names.settle");
         rules.call("java/lang/Math.random()D", "ChanceHooks.random");
         rules.answer("java/util/Random.seedUniquifier()J", "ChanceHooks.seed");
-        rules.answer("java/security/SecureRandom.nextBytes([B)V", "ChanceHooks.nextBytes");
         String local = "java/util/concurrent/ThreadLocalRandom.localInit()V";
         rules.callWithin(local, "java/util/concurrent/atomic/AtomicLong.getAndAdd(J)J", "ChanceHooks.getAndAdd");
         rules.callWithin(local, "java/util/concurrent/atomic/AtomicInteger.addAndGet(I)I", "ChanceHooks.addAndGet");
@@ -92,14 +89,6 @@ final class JdkRules {
                 "java/util/ImmutableCollections*");
     }
 
-    private static void reflection(Rules rules) {
-        for (String member : List.of("Method", "Constructor")) {
-            String all = member + "s()[Ljava/lang/reflect/" + member + ";";
-            rules.result("java/lang/Class.get" + all, "ReflectionHooks.sorted");
-            rules.result("java/lang/Class.getDeclared" + all, "ReflectionHooks.sorted");
-        }
-    }
-
     private static void internals(Rules rules) {
         // The JVM keeps one table of types for all runs, and a thread of one may wait there for a thread of another.
         rules.outside("java/lang/invoke/MethodType.makeImpl(Ljava/lang/Class;[Ljava/lang/Class;Z)"
@@ -109,8 +98,6 @@ final class JdkRules {
                 "jdk/jfr/internal/StringPool.addString(Ljava/lang/String;)J",
                 "jdk/jfr/internal/StringPool.addString(Ljava/lang/String;Z)J"); // in later releases
         rules.outside(
-                "sun/security/jca/ProviderConfig.getProvider()Ljava/security/Provider;",
-                "javax/net/ssl/SSLContext.getDefault()Ljavax/net/ssl/SSLContext;",
                 "jdk/internal/platform/SystemMetrics.instance()Ljdk/internal/platform/Metrics;",
                 "jdk/internal/loader/BuiltinClassLoader.loadClassOrNull(Ljava/lang/String;Z)Ljava/lang/Class;",
                 "jdk/internal/loader/BuiltinClassLoader.findResource(Ljava/lang/String;)Ljava/net/URL;",

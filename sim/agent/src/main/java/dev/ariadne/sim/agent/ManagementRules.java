@@ -13,7 +13,7 @@ final class ManagementRules {
         rules.answer(factory + "MXBeans(Ljava/lang/Class;)Ljava/util/List;", "ManagementHooks.beans");
         rules.answer(factory + "ManagementInterfaces()Ljava/util/Set;", "ManagementHooks.interfaces");
         rules.answer(factory + "MBeanServer()Ljavax/management/MBeanServer;", "ManagementHooks.server");
-        rules.renew("javax/management/MBeanServerFactory.mBeanServerList");
+        rules.own("javax/management/MBeanServerFactory.mBeanServerList");
         rules.answer("javax/management/MBeanServerDelegate.getStamp()J", "ManagementHooks.serverStamp");
         rules.enter(
                 "java/util/concurrent/locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread(Ljava/lang/Thread;)V",

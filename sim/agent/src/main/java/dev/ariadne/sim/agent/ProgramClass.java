@@ -1,75 +1,88 @@
 package dev.ariadne.sim.agent;
 
-import java.util.ArrayList;
+import dev.ariadne.sim.agent.Rules.Hook;
+import dev.ariadne.sim.hook.ClassShape;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Rewrites a class of a program. Its monitors become the simulation's, and so does its initialisation: a class may be initialised anew
- * for another machine, in which case all that the JVM has compiled of it stays.
+ * Rewrites a class of a program so that its monitors and calls are simulated.
  *
- * <p>What the compiler made {@code <clinit>} is the method {@link #INITIALIZE}. Whoever would make the JVM run it calls {@link #CHECK}
- * first, and {@link #RESET} brings static fields back to where they were before it.
+ * <p>The simulation also takes over the initialization of a <em>reusable</em> class. Its static initializer becomes the method {@link
+ * #INITIALIZE}, which {@link ClassShape#CHECK} calls once in each process, so later processes keep the code that the JVM has compiled.
  */
 final class ProgramClass extends ClassVisitor {
-    static final String INITIALIZE = "$ariadne$initialize";
-    static final String CHECK = "$ariadne$check";
-    static final String RESET = "$ariadne$reset";
-    private static final String PREPARE = "$ariadne$prepare";
-    private static final String READY = "$ariadne$ready";
+    private static final String INITIALIZE = ClassShape.GENERATED + "initialize";
+    private static final String PREPARE = ClassShape.GENERATED + "prepare";
     private static final int GENERATED = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
 
-    private final Rules rules;
-    private final Hierarchy hierarchy;
+    /**
+     * The input for rewriting one class, and the results other than its class file.
+     *
+     * @param interleavesFields whether every field access is a scheduling point
+     * @param leanMethods methods that exceed the JVM's size limit unless optional code is left out
+     * @param retainingBootstraps collects the bootstrap methods whose results could keep objects from an earlier process
+     */
+    record Context(
+            Rules rules,
+            Hierarchy hierarchy,
+            String name,
+            ClassShape shape,
+            boolean interleavesFields,
+            Set<String> leanMethods,
+            Set<String> retainingBootstraps) {}
+
+    private final Context context;
     private final String name;
-    private final boolean isInitialized;
+    private final ClassShape shape;
 
     /** See {@link Loops#locals}. */
     private final Map<String, Integer> loops;
 
-    private final boolean interleavesFields;
-    private final List<StaticField> fields = new ArrayList<>();
     private int version;
     private boolean isInterface;
     private @Nullable String parent;
     private boolean hasInitializer;
 
-    private record StaticField(String name, String descriptor) {}
-
-    private ProgramClass(
-            ClassVisitor next,
-            Rules rules,
-            Hierarchy hierarchy,
-            String name,
-            Map<String, Integer> loops,
-            boolean interleavesFields) {
+    private ProgramClass(ClassVisitor next, Context context, Map<String, Integer> loops) {
         super(Opcodes.ASM9, next);
-        this.rules = rules;
-        this.hierarchy = hierarchy;
-        this.name = name;
+        this.context = context;
         this.loops = loops;
-        this.interleavesFields = interleavesFields;
-        isInitialized = hierarchy.isInitialized(name);
+        name = context.name;
+        shape = context.shape;
     }
 
-    /** @param interleavesFields whether another thread may go on wherever a field is read or written */
-    static byte[] rewrite(byte[] file, Rules rules, Hierarchy hierarchy, boolean interleavesFields) {
-        ClassReader reader = new ClassReader(file);
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(
-                new ProgramClass(
-                        writer, rules, hierarchy, reader.getClassName(), Loops.locals(reader), interleavesFields),
-                ClassReader.EXPAND_FRAMES);
-        return writer.toByteArray();
+    static RewrittenClass rewrite(
+            ClassReader reader, Rules rules, Hierarchy hierarchy, boolean isReusable, boolean interleavesFields) {
+        ClassShape shape = new ClassShape();
+        shape.isReusable = isReusable;
+        shape.hasCheck = isReusable && hierarchy.isInitialized(reader.getClassName());
+        Context context = new Context(
+                rules, hierarchy, reader.getClassName(), shape, interleavesFields, new HashSet<>(), new HashSet<>());
+        while (true) {
+            ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+            reader.accept(new ProgramClass(writer, context, Loops.locals(reader)), ClassReader.EXPAND_FRAMES);
+            try {
+                return new RewrittenClass(writer.toByteArray(), shape, List.copyOf(context.retainingBootstraps));
+            } catch (MethodTooLargeException e) {
+                String method = e.getMethodName().startsWith(ClassShape.GENERATED) ? "<clinit>" : e.getMethodName();
+                if (!context.leanMethods.add(method + e.getDescriptor())) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override
@@ -82,155 +95,170 @@ final class ProgramClass extends ClassVisitor {
             String @Nullable [] interfaces) {
         version = classVersion & 0xffff;
         isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
-        super.visit(classVersion, access, className, signature, parentName, interfaces);
         parent = parentName;
+        if (version >= Opcodes.V1_5) {
+            super.visit(classVersion, access, className, signature, parentName, interfaces);
+        } else {
+            // The added code loads class constants, which needs Java 5. That version also checks the flags of interfaces.
+            super.visit(Opcodes.V1_5, modern(access), className, signature, parentName, interfaces);
+        }
+    }
+
+    private static int modern(int access) {
+        return (access & Opcodes.ACC_INTERFACE) == 0 ? access : (access | Opcodes.ACC_ABSTRACT) & ~Opcodes.ACC_SUPER;
+    }
+
+    @Override
+    public void visitInnerClass(String inner, @Nullable String outer, @Nullable String simpleName, int access) {
+        super.visitInnerClass(inner, outer, simpleName, version >= Opcodes.V1_5 ? access : modern(access));
     }
 
     @Override
     public FieldVisitor visitField(
             int access, String field, String descriptor, @Nullable String signature, @Nullable Object value) {
-        boolean isState = isInitialized && (access & Opcodes.ACC_STATIC) != 0 && value == null;
-        if (isState) {
-            fields.add(new StaticField(field, descriptor));
+        boolean isState = (access & Opcodes.ACC_STATIC) != 0 && value == null;
+        if (isState && !InitializationChecks.isCoverage(field)) {
+            shape.staticFields.put(field, descriptor);
         }
-        return super.visitField(isState ? access & ~Opcodes.ACC_FINAL : access, field, descriptor, signature, value);
+        if (isState && shape.hasCheck && (access & Opcodes.ACC_FINAL) != 0) {
+            shape.finalFields.add(field);
+            return super.visitField(access & ~Opcodes.ACC_FINAL, field, descriptor, signature, null);
+        }
+        return super.visitField(access, field, descriptor, signature, value);
     }
 
     @Override
-    public MethodVisitor visitMethod(
+    public @Nullable MethodVisitor visitMethod(
             int access, String method, String descriptor, @Nullable String signature, String @Nullable [] thrown) {
         if ((access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) != 0) {
             return super.visitMethod(access, method, descriptor, signature, thrown);
         }
-        if (method.equals("finalize") && descriptor.equals("()V")) {
-            // The JVM calls it at a moment of its own, unless it does nothing.
-            MethodVisitor nothing = super.visitMethod(access, method, descriptor, signature, thrown);
-            nothing.visitCode();
-            nothing.visitInsn(Opcodes.RETURN);
-            end(nothing);
-            return new MethodVisitor(Opcodes.ASM9) {};
+        if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+            shape.synchronizedMethods.add(method + descriptor);
         }
-        int kept = access & ~Opcodes.ACC_SYNCHRONIZED;
-        MethodVisitor next;
-        if (method.equals("<clinit>") && isInterface) {
-            if (!InterfaceState.hasMethods(version)) {
-                return new MethodVisitor(Opcodes.ASM9) {}; // the class that has the fields does it
-            }
-            next = super.visitMethod(GENERATED, InterfaceState.INITIALIZE, descriptor, null, null);
-        } else if (method.equals("<clinit>")) {
-            hasInitializer = true;
-            next = super.visitMethod(GENERATED, INITIALIZE, descriptor, null, null);
-        } else {
-            next = super.visitMethod(kept, method, descriptor, signature, thrown);
+        MethodVisitor next = method.equals("<clinit>") && shape.isReusable
+                ? moveInitializer()
+                : super.visitMethod(access & ~Opcodes.ACC_SYNCHRONIZED, method, descriptor, signature, thrown);
+        return next == null
+                ? null
+                : new ProgramMethod(
+                        next, context, access, method, descriptor, version, loops.getOrDefault(method + descriptor, -1));
+    }
+
+    /** Returns the method that receives the code of the static initializer, or null if {@link InterfaceState} has that code. */
+    private @Nullable MethodVisitor moveInitializer() {
+        // The default serialVersionUID depends on whether a class has a static initializer.
+        generateEmpty(super.visitMethod(Opcodes.ACC_STATIC, "<clinit>", "()V", null, null));
+        hasInitializer = true;
+        if (isInterface && !InterfaceState.hasMethods(version)) {
+            return null;
         }
-        return new ProgramMethod(
-                next,
-                rules,
-                hierarchy,
-                name,
-                access,
-                method,
-                descriptor,
-                version,
-                isInitialized,
-                loops.getOrDefault(method + descriptor, -1),
-                interleavesFields);
+        return super.visitMethod(GENERATED, isInterface ? InterfaceState.INITIALIZE : INITIALIZE, "()V", null, null);
     }
 
     @Override
     public void visitEnd() {
-        if (isInitialized) {
-            super.visitField(GENERATED, READY, "Z", null, null).visitEnd();
-            if (!hasInitializer) {
-                MethodVisitor nothing = begin(INITIALIZE);
-                nothing.visitInsn(Opcodes.RETURN);
-                end(nothing);
+        if (shape.hasCheck) {
+            super.visitField(GENERATED, ClassShape.STATE, "Ljava/lang/Object;", null, null)
+                    .visitEnd();
+            generateCheck();
+            generatePrepare();
+        }
+        if (parent != null) {
+            for (Map.Entry<String, Hook> rule : context.rules.superCalls.entrySet()) {
+                if (rule.getKey().startsWith(parent + ".")) {
+                    generateOverride(parent, rule.getKey().substring(parent.length() + 1), rule.getValue());
+                }
             }
-            check();
-            prepare();
-            reset();
         }
         super.visitEnd();
     }
 
-    /** Initialises the class unless that was done: a look at a field, which is all that remains once the JVM has compiled it. */
-    private void check() {
-        MethodVisitor body = begin(CHECK);
+    /** Overrides an inherited native method, so that a call through any interface reaches its hook. */
+    private void generateOverride(String declaring, String method, Hook hook) {
+        if (context.hierarchy.declares(name, method)) {
+            return;
+        }
+        shape.addedMethods.add(method);
+        String descriptor = method.substring(method.indexOf('('));
+        MethodVisitor body = super.visitMethod(
+                Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC,
+                method.substring(0, method.indexOf('(')),
+                descriptor,
+                null,
+                null);
+        body.visitCode();
+        String hookDescriptor = CallRewriter.withReceiver(declaring, descriptor);
+        int slot = 0;
+        for (Type argument : Type.getArgumentTypes(hookDescriptor)) {
+            body.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
+            slot += argument.getSize();
+        }
+        body.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), hookDescriptor, false);
+        body.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
+        end(body);
+    }
+
+    /** Generates the fast path, which is small enough for the JIT compiler to inline. */
+    private void generateCheck() {
+        MethodVisitor body = begin(ClassShape.CHECK);
         Label ready = new Label();
-        body.visitFieldInsn(Opcodes.GETSTATIC, name, READY, "Z");
+        body.visitFieldInsn(Opcodes.GETSTATIC, name, ClassShape.STATE, "Ljava/lang/Object;");
+        hook(body, "InitHooks.isReady", "(Ljava/lang/Object;)Z");
         body.visitJumpInsn(Opcodes.IFNE, ready);
         body.visitMethodInsn(Opcodes.INVOKESTATIC, name, PREPARE, "()V", false);
         body.visitLabel(ready);
-        frame(body, Opcodes.F_SAME, 0);
+        frame(body, Opcodes.F_SAME);
         body.visitInsn(Opcodes.RETURN);
         end(body);
     }
 
-    /** Runs the initialisers of the class and of its parents, if it is for this thread to do. */
-    private void prepare() {
+    /** Generates the slow path, which initializes the superclass and then this class if the loader assigns that to the current thread. */
+    private void generatePrepare() {
         MethodVisitor body = begin(PREPARE);
         Label from = new Label();
         Label to = new Label();
         Label failed = new Label();
         Label done = new Label();
         body.visitTryCatchBlock(from, to, failed, null);
-        if (parent != null && hierarchy.isInitialized(parent)) {
-            body.visitMethodInsn(Opcodes.INVOKESTATIC, parent, CHECK, "()V", false);
-        }
         body.visitLdcInsn(Type.getObjectType(name));
-        hook(body, "begins", "(Ljava/lang/Class;)Z");
+        hook(body, "MachineHooks.begins", "(Ljava/lang/Class;)Z");
         body.visitJumpInsn(Opcodes.IFEQ, done);
         body.visitLabel(from);
-        body.visitMethodInsn(Opcodes.INVOKESTATIC, name, INITIALIZE, "()V", false);
-        body.visitLabel(to);
-        body.visitInsn(Opcodes.ICONST_1);
-        body.visitFieldInsn(Opcodes.PUTSTATIC, name, READY, "Z");
-        body.visitLdcInsn(Type.getObjectType(name));
+        if (parent != null && context.hierarchy.isInitialized(parent)) {
+            body.visitMethodInsn(Opcodes.INVOKESTATIC, parent, ClassShape.CHECK, "()V", false);
+        }
+        if (hasInitializer) {
+            body.visitMethodInsn(Opcodes.INVOKESTATIC, name, INITIALIZE, "()V", false);
+        }
         body.visitInsn(Opcodes.ACONST_NULL);
-        hook(body, "ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
-        body.visitInsn(Opcodes.RETURN);
+        body.visitLabel(to);
         body.visitLabel(failed);
-        frame(body, Opcodes.F_SAME1, 1, "java/lang/Throwable");
+        frame(body, Opcodes.F_SAME1, "java/lang/Throwable");
         body.visitLdcInsn(Type.getObjectType(name));
         body.visitInsn(Opcodes.SWAP);
-        hook(body, "ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
-        body.visitInsn(Opcodes.RETURN);
+        hook(body, "MachineHooks.ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
         body.visitLabel(done);
-        frame(body, Opcodes.F_SAME, 0);
+        frame(body, Opcodes.F_SAME);
         body.visitInsn(Opcodes.RETURN);
         end(body);
     }
 
-    private static void hook(MethodVisitor body, String hook, String descriptor) {
-        body.visitMethodInsn(Opcodes.INVOKESTATIC, Rules.HOOKS + "MachineHooks", hook, descriptor, false);
+    private static void hook(MethodVisitor body, String method, String descriptor) {
+        Hook hook = Rules.hook(method);
+        body.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
     }
 
-    private void frame(MethodVisitor body, int kind, int onStack, Object... stack) {
+    private void frame(MethodVisitor body, int kind, Object... stack) {
         if (version >= Opcodes.V1_6) {
-            body.visitFrame(kind, 0, null, onStack, stack);
+            body.visitFrame(kind, 0, null, stack.length, stack);
         }
     }
 
-    private void reset() {
-        MethodVisitor body = begin(RESET);
-        for (StaticField field : fields) {
-            body.visitInsn(zero(field.descriptor));
-            body.visitFieldInsn(Opcodes.PUTSTATIC, name, field.name, field.descriptor);
-        }
-        body.visitInsn(Opcodes.ICONST_0);
-        body.visitFieldInsn(Opcodes.PUTSTATIC, name, READY, "Z");
+    private static void generateEmpty(MethodVisitor body) {
+        body.visitCode();
         body.visitInsn(Opcodes.RETURN);
         end(body);
-    }
-
-    private static int zero(String descriptor) {
-        return switch (descriptor.charAt(0)) {
-            case 'J' -> Opcodes.LCONST_0;
-            case 'F' -> Opcodes.FCONST_0;
-            case 'D' -> Opcodes.DCONST_0;
-            case 'L', '[' -> Opcodes.ACONST_NULL;
-            default -> Opcodes.ICONST_0;
-        };
     }
 
     private MethodVisitor begin(String method) {

@@ -1,23 +1,26 @@
 package dev.ariadne.sim.agent;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.hook.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 
 /** Rewrites the classes of one program, so that machines can run them. */
 public final class ProgramClasses {
     private final Rules rules = Agent.rules();
     private final Hierarchy hierarchy;
     private final boolean interleavesFields;
+    private volatile boolean retainsConstants;
 
     /**
-     * @param files the bytes of classes by their internal names, such as {@code org/acme/Main}; null if there is none
-     * @param isOfProgram whether a class, by that name, is rewritten here
-     * @param interleavesFields whether another thread may go on wherever a field is read or written
+     * @param files returns the class file for an internal name such as {@code org/acme/Main}, or null if there is none
+     * @param isOfProgram whether the class with an internal name is rewritten as part of the program
+     * @param interleavesFields whether every field access is a scheduling point
      */
     public ProgramClasses(
             Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, boolean interleavesFields) {
@@ -25,56 +28,91 @@ public final class ProgramClasses {
         hierarchy = new Hierarchy(files, isOfProgram);
     }
 
-    public byte[] rewrite(byte[] file) {
-        return ProgramClass.rewrite(file, rules, hierarchy, interleavesFields);
+    /** Returns the internal name of the class in a class file. */
+    public static String nameOf(byte[] file) {
+        return new ClassReader(file).getClassName();
     }
 
-    /** Whether a class, rewritten here, has static state that a machine initialises. */
+    /** Whether a class file is that of a {@link java.lang.reflect.Proxy} class. */
+    public static boolean isProxy(byte[] file) {
+        return "java/lang/reflect/Proxy".equals(new ClassReader(file).getSuperName());
+    }
+
+    /** Returns the class file from {@link #rewriteReusable}. */
+    public byte[] rewrite(byte[] file) {
+        return rewriteReusable(file).file();
+    }
+
+    /** Rewrites a class that refers only to the class path, so that each process can initialize it again. */
+    public RewrittenClass rewriteReusable(byte[] file) {
+        ClassReader reader = new ClassReader(file);
+        hierarchy.addIfUnknown(reader);
+        RewrittenClass rewritten = ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields);
+        if (!rewritten.retainingBootstraps().isEmpty()) {
+            retainsConstants = true;
+        }
+        return rewritten;
+    }
+
+    /** Rewrites a class that a program generated or loads itself. The JVM initializes such a class. */
+    public RewrittenClass rewriteDynamic(byte[] file) {
+        ClassReader reader = new ClassReader(file);
+        return ProgramClass.rewrite(reader, rules, hierarchy.withOnly(reader), false, interleavesFields);
+    }
+
+    /** Whether a class from the class path has static state that each process initializes. */
     public boolean isInitialized(Class<?> type) {
         return !type.isInterface()
                 && !type.isArray()
                 && hierarchy.isInitialized(type.getName().replace('.', '/'));
     }
 
-    /** The name of the class that has the static fields of an interface; null if it has none but constants, or is none. */
+    /** Returns the name of the class that stores the static fields of an interface, or null if the type needs no such class. */
     public @Nullable String holder(Class<?> type) {
         String holder = type.isInterface() ? hierarchy.holder(type.getName().replace('.', '/')) : null;
         return holder == null ? null : holder.replace('/', '.');
     }
 
-    /** Whether classes that were rewritten so far can be initialised again, with nothing left of the first time. */
+    /** Whether no class rewritten so far has {@linkplain RewrittenClass#retainingBootstraps call sites that prevent reuse}. */
     public boolean areReusable() {
-        return !hierarchy.keepsConstants;
-    }
-
-    /** Initialises a class, unless that was done. */
-    public static void initialize(Class<?> type) {
-        call(method(type, ProgramClass.CHECK));
+        return !retainsConstants;
     }
 
     /**
-     * What brings the static fields of a class back to where they were before it was initialised, for {@link #call}. To find it takes longer than
-     * to call it.
+     * Initializes a class if necessary.
+     *
+     * @deprecated use {@link StaticFields#initialize}
      */
-    public static MethodHandle resetter(Class<?> type) {
-        return method(type, ProgramClass.RESET);
+    @Deprecated
+    public static void initialize(Class<?> type) {
+        new StaticFields(type).initialize();
     }
 
+    /**
+     * Returns a handle for {@link #call} that clears the static fields of a class.
+     *
+     * @deprecated use {@link StaticFields#clear}
+     */
+    @Deprecated
+    public static MethodHandle resetter(Class<?> type) {
+        try {
+            return MethodHandles.lookup().bind(new StaticFields(type), "clear", MethodType.methodType(void.class));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Calls a handle from {@link #resetter}.
+     *
+     * @deprecated use {@link StaticFields#clear}
+     */
+    @Deprecated
     public static void call(MethodHandle method) {
         try {
             method.invokeExact();
         } catch (Throwable e) {
             Throwables.throwIfUnchecked(e);
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** Finds a method by its name alone, because to list the methods of a class would load all types that they have to do with. */
-    private static MethodHandle method(Class<?> type, String name) {
-        try {
-            return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                    .findStatic(type, name, MethodType.methodType(void.class));
-        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }

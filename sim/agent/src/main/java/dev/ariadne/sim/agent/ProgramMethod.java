@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Rewrites a method of a program: monitors, initialisation, handlers, loops, and places at which another thread may go on. */
+/** Rewrites a method of a program: its monitors, exception handlers, loops and scheduling points. */
 final class ProgramMethod extends CallRewriter {
     private static final String OBJECT_TO_NOTHING = "(Ljava/lang/Object;)V";
 
@@ -27,12 +26,16 @@ final class ProgramMethod extends CallRewriter {
     /** After so many turns, a power of two, a loop lets time pass. */
     private static final int TURNS = 1 << 20;
 
-    private final Hierarchy hierarchy;
+    private final ProgramClass.Context context;
     private final boolean isStatic;
     private final boolean isSynchronized;
-    private final boolean isConstructor;
-    private final boolean checksOwnClass;
+
+    /** Whether this is a static initializer that the JVM runs; see {@code JvmInitializers}. */
+    private final boolean isJvmInitializer;
+
+    private final boolean hasPoints;
     private final boolean hasFrames;
+    private final boolean canLinkLate;
     private final Label from = new Label();
     private final Label to = new Label();
 
@@ -58,43 +61,48 @@ final class ProgramMethod extends CallRewriter {
 
     private final Set<Label> passed = new HashSet<>();
 
-    private final boolean interleavesFields;
-
     ProgramMethod(
             MethodVisitor next,
-            Rules rules,
-            Hierarchy hierarchy,
-            String owner,
+            ProgramClass.Context context,
             int access,
             String method,
             String descriptor,
             int version,
-            boolean isInitialized,
-            int turns,
-            boolean interleavesFields) {
-        super(next, rules, hierarchy, owner, method + descriptor);
-        this.hierarchy = hierarchy;
+            int turns) {
+        super(
+                new InitializationChecks(
+                        new DynamicCalls(new HeapAccesses(next, context.hierarchy()), context.retainingBootstraps()),
+                        context,
+                        access,
+                        method,
+                        context.leanMethods().contains(method + descriptor)),
+                context.rules(),
+                context.hierarchy(),
+                context.name(),
+                method + descriptor);
+        this.context = context;
         isStatic = (access & Opcodes.ACC_STATIC) != 0;
-        isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0;
-        isConstructor = method.equals("<init>");
-        checksOwnClass = isInitialized && !method.equals("<clinit>") && (isStatic || isConstructor);
+        isJvmInitializer = method.equals("<clinit>") && !context.shape().isReusable;
+        isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
+        hasPoints = !context.leanMethods().contains(method + descriptor);
         hasFrames = version >= Opcodes.V1_6;
+        canLinkLate = version >= Opcodes.V1_7;
         this.turns = turns;
-        this.interleavesFields = interleavesFields;
     }
 
     @Override
     public void visitCode() {
         super.visitCode();
+        if (method.equals("loadClass(Ljava/lang/String;)Ljava/lang/Class;") && !isStatic) {
+            findHooks();
+        }
         if (turns >= 0) {
             super.visitInsn(Opcodes.ICONST_0);
             super.visitVarInsn(Opcodes.ISTORE, turns);
         }
-        if (checksOwnClass) {
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, owner, ProgramClass.CHECK, "()V", false);
-        }
-        if (method.equals("run()V") && !isStatic && hierarchy.isThread(owner)) {
-            super.visitVarInsn(Opcodes.ALOAD, 0);
+        if (method.equals("run()V") && !isStatic && context.hierarchy().mayBeThread(owner)) {
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, "java/lang/Thread", "currentThread", "()Ljava/lang/Thread;", false);
             call(Rules.hook("ThreadHooks.begins"), "(Ljava/lang/Thread;)V");
         }
         if (isSynchronized) {
@@ -103,13 +111,33 @@ final class ProgramMethod extends CallRewriter {
         }
     }
 
+    /** Makes a class loader return the hooks, whatever its own rules for delegation are. */
+    private void findHooks() {
+        Label other = new Label();
+        super.visitVarInsn(Opcodes.ALOAD, 1);
+        call(Rules.hook("ProgramLoaders.isHook"), "(Ljava/lang/String;)Z");
+        super.visitJumpInsn(Opcodes.IFEQ, other);
+        super.visitVarInsn(Opcodes.ALOAD, 1);
+        call(Rules.hook("ProgramLoaders.hook"), "(Ljava/lang/String;)Ljava/lang/Class;");
+        super.visitInsn(Opcodes.ARETURN);
+        super.visitLabel(other);
+        if (hasFrames) {
+            frame(new Frame(List.of(owner, "java/lang/String"), List.of()));
+        }
+        super.visitInsn(Opcodes.NOP); // the method's own first frame may be at its first instruction
+    }
+
     private void monitor(String hook) {
         if (isStatic) {
             super.visitLdcInsn(Type.getObjectType(owner));
         } else {
             super.visitVarInsn(Opcodes.ALOAD, 0);
         }
-        call(Rules.hook("MonitorHooks." + hook), OBJECT_TO_NOTHING);
+        if (isJvmInitializer) {
+            call(Rules.hook("JvmInitializers." + hook), "(Ljava/lang/Class;)V");
+        } else {
+            call(Rules.hook("MonitorHooks." + hook), OBJECT_TO_NOTHING);
+        }
     }
 
     @Override
@@ -220,66 +248,54 @@ final class ProgramMethod extends CallRewriter {
     // Calls and fields.
 
     @Override
-    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        hierarchy.keepsConstants |= bootstrap.getOwner().equals("java/lang/runtime/SwitchBootstraps");
-        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
-    }
-
-    @Override
-    public void visitLdcInsn(Object value) {
-        hierarchy.keepsConstants |= value instanceof ConstantDynamic;
-        super.visitLdcInsn(value);
-    }
-
-    @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-        String holder = null;
-        if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
-            holder = hierarchy.holder(type, name);
-            initialize(holder == null ? type : holder, name);
-        }
-        if (interleavesFields) {
+        if (hasPoints && context.interleavesFields() && !InitializationChecks.isCoverage(name)) {
             call(Rules.hook("ThreadHooks.point"), "()V");
         }
-        super.visitFieldInsn(opcode, holder == null ? type : holder, name, descriptor);
+        super.visitFieldInsn(opcode, type, name, descriptor);
     }
 
-    private void initialize(String type, String field) {
-        if (type.equals(owner)) {
-            return; // whoever runs here has seen to it
-        }
-        Hierarchy.Info declaring = hierarchy.declaring(type, field);
-        if (declaring.isInterface || !hierarchy.isInitialized(declaring.name)) {
-            return;
-        }
-        String checked = declaring.isPublic || isBeside(declaring.name) ? declaring.name : type;
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, checked, ProgramClass.CHECK, "()V", false);
-    }
-
-    /** Whether threads work together through a class, or may through one that has such classes below it. */
+    /** Whether threads can communicate through a class or through one of its implementations. */
     private boolean isPoint(String type) {
         return type.startsWith("java/util/")
-                && (interleavesFields || type.startsWith("java/util/concurrent/") || MAYBE_CONCURRENT.contains(type));
-    }
-
-    private boolean isBeside(String type) {
-        return type.lastIndexOf('/') == owner.lastIndexOf('/')
-                && type.startsWith(owner.substring(0, 1 + owner.lastIndexOf('/')));
+                && (context.interleavesFields()
+                        || type.startsWith("java/util/concurrent/")
+                        || MAYBE_CONCURRENT.contains(type));
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        if (isPoint(type) && opcode != Opcodes.INVOKESPECIAL) {
+        if (hasPoints && isPoint(type) && opcode != Opcodes.INVOKESPECIAL) {
             call(Rules.hook("ThreadHooks.point"), "()V");
         }
-        boolean readsField = type.equals("java/lang/reflect/Field") && descriptor.startsWith("(Ljava/lang/Object;)");
-        if (readsField && name.startsWith("get")) {
-            super.visitInsn(Opcodes.DUP2);
-            call(Rules.hook("MachineHooks.reads"), "(Ljava/lang/reflect/Field;Ljava/lang/Object;)V");
+        if (opcode != Opcodes.INVOKESPECIAL && !isInterface && mayInheritHookedMethod(type, name + descriptor)) {
+            linkLate(opcode == Opcodes.INVOKESTATIC, type, name, descriptor);
+        } else {
+            super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         }
-        super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
-        if (type.equals("java/lang/Class") && name.equals("forName") && descriptor.startsWith("(Ljava/lang/String;)")) {
-            call(Rules.hook("MachineHooks.found"), "(Ljava/lang/Class;)Ljava/lang/Class;");
-        }
+    }
+
+    /** Whether a class whose superclasses are unknown could inherit the method from {@link Thread}. */
+    private boolean mayInheritHookedMethod(String type, String called) {
+        return canLinkLate
+                && !context.shape().isReusable
+                && rules.calls.containsKey("java/lang/Thread." + called)
+                && context.hierarchy().isUnresolved(type, called);
+    }
+
+    private void linkLate(boolean isStaticCall, String type, String name, String descriptor) {
+        Handle linker = new Handle(
+                Opcodes.H_INVOKESTATIC,
+                Rules.HOOKS + "IndirectCalls",
+                "link",
+                "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;"
+                        + "Ljava/lang/invoke/MethodHandle;)Ljava/lang/invoke/CallSite;",
+                false);
+        int kind = isStaticCall ? Opcodes.H_INVOKESTATIC : Opcodes.H_INVOKEVIRTUAL;
+        super.visitInvokeDynamicInsn(
+                name,
+                isStaticCall ? descriptor : withReceiver(type, descriptor),
+                linker,
+                new Handle(kind, type, name, descriptor, false));
     }
 }

@@ -12,7 +12,9 @@ import org.objectweb.asm.ClassReader;
 /** Which classes others name, by their files. */
 public final class References {
     private static final int CLASS = 7;
+    private static final int FIELD = 9;
     private static final int METHOD = 10;
+    private static final int INTERFACE_METHOD = 11;
 
     private References() {}
 
@@ -50,6 +52,28 @@ public final class References {
                 String name = reader.readUTF8(reader.getItem(reader.readUnsignedShort(at + 2)), buffer);
                 if (type.equals("java/lang/Object")
                         && (name.equals("wait") || name.equals("notify") || name.equals("notifyAll"))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether a class refers to a method or field that is intercepted where it is used. */
+    static boolean toCallsOf(ClassReader reader, Rules rules) {
+        char[] buffer = new char[reader.getMaxStringLength()];
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            int at = reader.getItem(i);
+            int tag = at > 0 ? reader.readByte(at - 1) : 0;
+            if (tag == FIELD || tag == METHOD || tag == INTERFACE_METHOD) {
+                String type = reader.readClass(at, buffer);
+                int member = reader.getItem(reader.readUnsignedShort(at + 2));
+                String name = reader.readUTF8(member, buffer);
+                boolean hasRule = tag == FIELD
+                        ? rules.reads.containsKey(type + "." + name)
+                                || StaticSlots.of(rules).slot(type, name, reader.readUTF8(member + 2, buffer)) != StaticSlots.SHARED
+                        : rules.mayConcernCall(type, name + reader.readUTF8(member + 2, buffer));
+                if (hasRule) {
                     return true;
                 }
             }

@@ -22,8 +22,15 @@ final class Rules {
     /** A static method that is called instead, before or after. */
     record Hook(String owner, String name) {}
 
-    /** A method that is answered by a hook if another one says so, which is given the receiver, or nothing. */
-    record Answer(Hook test, boolean testsReceiver, Hook hook) {}
+    /** What the test of an {@link Answer} receives. */
+    enum Tested {
+        NOTHING,
+        RECEIVER,
+        ARGUMENTS
+    }
+
+    /** A hook that replaces the body of a method when a second hook, the test, returns true. */
+    record Answer(Hook test, Tested tested, Hook hook) {}
 
     /** Calls that become calls of a hook, wherever they stand. */
     final Map<String, Hook> calls = new HashMap<>();
@@ -68,7 +75,6 @@ final class Rules {
     final Map<String, Hook> reads = new HashMap<>();
 
     final Set<String> owned = new HashSet<>();
-    final Set<String> renewed = new HashSet<>();
     final Set<String> outside = new HashSet<>();
 
     /** Classes of the JDK in which calls, reads and monitors are looked at. */
@@ -110,13 +116,27 @@ final class Rules {
     /** A simulated thread is answered by the hook; anybody else by the method. */
     void answer(String method, String hook) {
         searchOwner(method);
-        answers.put(method, new Answer(IS_HERE, false, hook(hook)));
+        answers.put(method, new Answer(IS_HERE, Tested.NOTHING, hook(hook)));
     }
 
     /** Whoever the test says yes to is answered by the hook; the test is given the receiver. */
     void answer(String method, String test, String hook) {
         searchOwner(method);
-        answers.put(method, new Answer(hook(test), true, hook(hook)));
+        answers.put(method, new Answer(hook(test), Tested.RECEIVER, hook(hook)));
+    }
+
+    /** The hook replaces the method when the test returns true. Both receive the receiver and the arguments. */
+    void answerIf(String method, String test, String hook) {
+        searchOwner(method);
+        answers.put(method, new Answer(hook(test), Tested.ARGUMENTS, hook(hook)));
+    }
+
+    /** Whether a call, such as {@code sleep(J)V} on {@code java/lang/Thread}, may have a rule. */
+    boolean mayConcernCall(String type, String called) {
+        return calledMethods.contains(called)
+                && (called.equals("hashCode()I")
+                        ? !type.equals("java/lang/String")
+                        : calls.containsKey(type + "." + called) || calls.containsKey("java/lang/Thread." + called));
     }
 
     /** The method, which returns nothing, is left out where the hook says so, which is given all that the method is. */
@@ -216,12 +236,6 @@ final class Rules {
             owned.add(field);
             searchOwner(field);
         }
-    }
-
-    /** The same of which every machine begins with a new object of the same class. */
-    void renew(String... fields) {
-        own(fields);
-        renewed.addAll(List.of(fields));
     }
 
     /** Methods whose bodies have nothing to do with the simulation, whoever calls them. */

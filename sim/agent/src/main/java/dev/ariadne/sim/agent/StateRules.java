@@ -29,9 +29,6 @@ final class StateRules {
         String context = "Ljavax/net/ssl/SSLContext;";
         rules.answer("javax/net/ssl/SSLContext.getDefault()" + context, "SecurityHooks.getDefault");
         rules.answer("javax/net/ssl/SSLContext.setDefault(" + context + ")V", "SecurityHooks.setDefault");
-        rules.outside.removeAll(List.of(
-                "javax/net/ssl/SSLContext.getDefault()" + context,
-                "sun/security/jca/ProviderConfig.getProvider()Ljava/security/Provider;"));
         // So is the logger of security events, which machines therefore do not log.
         rules.answer("jdk/internal/event/EventHelper.isLoggingSecurity()Z", "SecurityHooks.logsEvents");
         rules.answer(
@@ -46,7 +43,6 @@ final class StateRules {
 
     /** Replaces the sources of entropy instead of {@code SecureRandom} itself, so that seeded and third-party algorithms work. */
     private static void entropy(Rules rules) {
-        rules.answers.remove("java/security/SecureRandom.nextBytes([B)V");
         String device = "sun/security/provider/NativePRNG$RandomIO.";
         rules.answer(device + "implNextBytes([B)V", "ChanceHooks.fill");
         rules.answer(device + "implGenerateSeed(I)[B", "ChanceHooks.generateSeed");

@@ -3,7 +3,7 @@ package dev.ariadne.sim.hook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the JVM remembers of a class in the class itself, constants of enumerations among it. */
+/** Clears what the JDK caches in a {@code Class} object, such as enum constants and annotations. */
 public final class ClassCaches {
     private static final long[] FIELDS = offsets();
 
@@ -12,14 +12,14 @@ public final class ClassCaches {
     private static long[] offsets() {
         List<Long> offsets = new ArrayList<>();
         for (String field : new String[] {
-            "enumConstants", "enumConstantDirectory", "annotationData", "annotationType", "reflectionData"
+            "enumConstants", "enumConstantDirectory", "annotationData", "annotationType", "reflectionData", "classValueMap"
         }) {
             offsets.add(Guest.UNSAFE.objectFieldOffset(Class.class, field));
         }
         return offsets.stream().mapToLong(offset -> offset).toArray();
     }
 
-    /** Has the JVM find it out anew, once the class is initialised again. */
+    /** Makes the JDK compute the values again, after the class has been initialized for another process. */
     public static void forget(Class<?> type) {
         for (long offset : FIELDS) {
             Guest.UNSAFE.putReferenceVolatile(type, offset, null);

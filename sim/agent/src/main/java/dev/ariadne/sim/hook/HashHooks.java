@@ -1,5 +1,10 @@
 package dev.ariadne.sim.hook;
 
+import java.lang.constant.Constable;
+import java.lang.invoke.MethodType;
+import java.nio.charset.Charset;
+import java.util.Locale;
+import java.util.Objects;
 import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
@@ -12,38 +17,55 @@ public final class HashHooks {
     private static final long HASH = 0x7fffffffL;
     private static final int SHIFT = shift();
 
-    /** Whose hash the objects of a class have. */
+    /** Determines the identity hash of the instances of a class. */
     private enum Kind {
-        /** One that the class computes. */
+        /** The class overrides {@code hashCode}, so an instance gets an identity hash only when one is requested. */
         COMPUTED,
-        /** One of their own. */
+        /** Like {@link #COMPUTED}, for values that the JDK shares between runs, such as strings. The identity hash comes from the value. */
+        VALUE,
+        /** Each instance gets a hash from the seed. */
         IDENTITY,
-        /** That of a name: they are there once for all runs, or are as good as one another. */
+        /** Instances exist once for all runs, or are interchangeable. The hash comes from a name. */
         NAME
     }
 
     private static final ClassValue<Kind> KINDS = new ClassValue<>() {
         @Override
         protected Kind computeValue(Class<?> type) {
-            Class<?> declaring;
-            try {
-                declaring = type.getMethod("hashCode").getDeclaringClass();
-            } catch (NoSuchMethodException e) {
-                declaring = Object.class;
-            }
+            Class<?> declaring = declaringHashCode(type);
             if (declaring != Object.class && declaring != Enum.class) {
-                return Kind.COMPUTED;
+                boolean isValue = type.getClassLoader() == null
+                        && (Constable.class.isAssignableFrom(type) || type == Locale.class || Charset.class.isAssignableFrom(type));
+                return isValue ? Kind.VALUE : Kind.COMPUTED;
             }
             boolean isShared = type == Class.class
                     || Enum.class.isAssignableFrom(type)
                     || ClassLoader.class.isAssignableFrom(type)
                     || ThreadGroup.class.isAssignableFrom(type)
-                    || (type.isHidden() && type.getDeclaredFields().length == 0);
+                    || isStatelessLambda(type);
             return isShared ? Kind.NAME : Kind.IDENTITY;
         }
     };
 
     private HashHooks() {}
+
+    /** Uses a method handle because reflection would load the parameter types of all methods. */
+    private static Class<?> declaringHashCode(Class<?> type) {
+        if (type.isArray()) {
+            return Object.class;
+        }
+        try {
+            return TrustedLookup.LOOKUP
+                    .revealDirect(TrustedLookup.LOOKUP.findVirtual(type, "hashCode", MethodType.methodType(int.class)))
+                    .getDeclaringClass();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static boolean isStatelessLambda(Class<?> type) {
+        return type.isHidden() && type.getDeclaredFields().length == 0;
+    }
 
     /** Where in the header of an object the hash stands; found by looking. */
     private static int shift() {
@@ -60,41 +82,65 @@ public final class HashHooks {
         throw new IllegalStateException("no identity hash in the header of an object of this JVM");
     }
 
-    /** In the place of {@code Object.hashCode}. */
+    /** Replaces {@code Object.hashCode}. */
     public static int hashCode(Object object) {
-        if (!(object instanceof String)) {
-            Guest guest = Guest.current();
-            if (guest != null) {
-                settle(guest, object);
-            }
-        }
+        prepare(object);
         return object.hashCode();
     }
 
     public static int identityHashCode(@Nullable Object object) {
-        Guest guest = Guest.current();
-        if (guest != null && object != null) {
-            settle(guest, object);
-        }
+        prepareIdentity(object);
         return System.identityHashCode(object);
     }
 
-    /** Gives an object its hash, if that is the one of its identity and nobody has asked for it yet. */
-    static void settle(Guest guest, Object object) {
-        long header = UNSAFE.getLong(object, 0L);
-        if ((header & 3) != 1 || (header >>> SHIFT & HASH) != 0) {
+    /** Called before a virtual call of {@code hashCode}. */
+    public static void prepare(@Nullable Object object) {
+        if (object != null && !(object instanceof String)) {
+            settle(object, false);
+        }
+    }
+
+    /** Called before {@code super.hashCode()}, which may reach {@code Object.hashCode} although the class overrides it. */
+    public static void prepareIdentity(@Nullable Object object) {
+        if (object != null) {
+            settle(object, true);
+        }
+    }
+
+    /** Whether an object certainly has no identity hash yet, so that no identity-based table can contain it. */
+    public static boolean hasNoHash(Object object) {
+        return hasNoHash(UNSAFE.getLong(Objects.requireNonNull(object), 0L));
+    }
+
+    private static boolean hasNoHash(long header) {
+        return (header & 3) == 1 && (header >>> SHIFT & HASH) == 0;
+    }
+
+    /** Returns the identity hash for a table lookup, without assigning one. */
+    public static int existingHash(@Nullable Object object) {
+        return object == null || hasNoHash(object) ? 0 : System.identityHashCode(object);
+    }
+
+    private static void settle(Object object, boolean needsIdentity) {
+        Guest guest = Guest.current();
+        if (guest == null || !hasNoHash(object)) {
             return;
         }
         guest.inside = true;
         try {
             Kind kind = KINDS.get(object.getClass());
-            if (kind != Kind.COMPUTED) {
-                int name = ofName(object);
-                long hash = (kind == Kind.NAME ? name : guest.drawHash(name)) & HASH;
-                UNSAFE.compareAndSetLong(object, 0L, header, header | Math.max(1, hash) << SHIFT);
+            if (needsIdentity || kind == Kind.IDENTITY || kind == Kind.NAME) {
+                write(object, kind == Kind.VALUE ? object.hashCode() : kind == Kind.NAME ? ofName(object) : guest.drawHash(ofName(object)));
             }
         } finally {
             guest.inside = false;
+        }
+    }
+
+    private static void write(Object object, int hash) {
+        // The collector also changes the header, so the swap can fail.
+        for (long header = UNSAFE.getLong(object, 0L); hasNoHash(header); header = UNSAFE.getLongVolatile(object, 0L)) {
+            UNSAFE.compareAndSetLong(object, 0L, header, header | Math.max(1, hash & HASH) << SHIFT);
         }
     }
 
@@ -103,10 +149,7 @@ public final class HashHooks {
      * simulated threads search as well as others.
      */
     static void settle(Object object, String name) {
-        long header = UNSAFE.getLong(object, 0L);
-        if ((header & 3) == 1 && (header >>> SHIFT & HASH) == 0) {
-            UNSAFE.compareAndSetLong(object, 0L, header, header | Math.max(1, name.hashCode() & HASH) << SHIFT);
-        }
+        write(object, name.hashCode());
     }
 
     /** Gives a new class the hash of its name, before anybody can ask for another one. */

@@ -167,13 +167,15 @@ public final class MachineHooks {
         }
     }
 
-    /** After the program has asked for a class by name. */
+    /** @deprecated {@link InitHooks} intercepts {@code Class.forName} itself */
+    @Deprecated
     public static Class<?> found(Class<?> type) {
         initialize(type);
         return type;
     }
 
-    /** Before the program reads a field by reflection. */
+    /** @deprecated {@link InitHooks} intercepts reflective access itself */
+    @Deprecated
     public static void reads(Field field, Object object) {
         if (Modifier.isStatic(field.getModifiers())) {
             initialize(field.getDeclaringClass());

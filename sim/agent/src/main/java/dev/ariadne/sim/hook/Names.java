@@ -29,8 +29,9 @@ public final class Names {
 
     /** The part of a name that is the same in every JVM. */
     static String stable(String name) {
-        int end = name.indexOf("$$Lambda");
-        return end < 0 ? name : name.substring(0, end + "$$Lambda".length());
+        int lambda = name.indexOf("$$Lambda");
+        int end = lambda < 0 ? name.indexOf('/') : lambda + "$$Lambda".length();
+        return end < 0 ? name : name.substring(0, end);
     }
 
     /** In the place of {@code Class.getName}, for hidden classes that a simulated thread asks for their name. */

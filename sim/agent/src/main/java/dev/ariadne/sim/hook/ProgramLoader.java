@@ -2,17 +2,35 @@ package dev.ariadne.sim.hook;
 
 import org.jspecify.annotations.Nullable;
 
-/** A class loader whose classes are initialised as it says rather than as the JVM does, so that it can be done again. */
+/** The class loader of a machine. It initializes its classes in place of the JVM, so that it can initialize them again for another process. */
 public interface ProgramLoader {
+    /** The reason why the JVM receives a class file. */
+    enum Definition {
+        NEW,
+        HIDDEN,
+        /** Another agent changes a class that is already loaded. */
+        REDEFINED
+    }
+
     /**
-     * Whether the current thread has to run the static initialiser of a class now, and tell how it ended. If not, it was run before,
-     * or this thread is about it; if another thread was, this has waited for it.
+     * Returns whether the current thread must now run the static initializer of a class and then call {@link #ended}. If another thread is
+     * running the initializer, this method waits for it.
      */
     boolean begins(Class<?> type);
 
-    /** Hears that the initialiser has run; throws what the JVM would if it threw. */
+    /** Records the result of the initializer, and throws what the JVM would throw if the initializer failed. */
     void ended(Class<?> type, @Nullable Throwable thrown);
 
-    /** Initialises a class, unless that was done. */
+    /** Initializes one of this loader's classes if necessary. */
     void initialize(Class<?> type);
+
+    /** Returns the class that stores the static fields of one of this loader's classes. It differs from that class only for interfaces. */
+    default Class<?> storage(Class<?> type) {
+        return type;
+    }
+
+    /** Rewrites a class that this loader, or a loader created by its program, is about to define. */
+    default byte[] rewrite(ClassLoader definer, byte[] file, Definition definition) {
+        return file;
+    }
 }

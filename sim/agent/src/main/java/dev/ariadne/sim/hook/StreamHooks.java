@@ -258,20 +258,29 @@ public final class StreamHooks {
         return isOurs(file) ? required(file).channel() : adopt(file, RandomAccessFile.class);
     }
 
-    // Native methods, in the place of which these are called.
+    // Replacements for virtual calls of native methods.
+
+    static @Nullable FileHandle handleOf(RandomAccessFile file) {
+        return handle(descriptor(file));
+    }
+
+    /** Returns null for a subclass in a program, because its overrides must run. They end in {@link SuperFileHooks}. */
+    private static @Nullable FileHandle directHandle(RandomAccessFile file) {
+        return ProgramLoaders.isProgram(file.getClass()) ? null : handleOf(file);
+    }
 
     public static long getFilePointer(RandomAccessFile file) throws IOException {
-        FileHandle handle = handle(descriptor(file));
+        FileHandle handle = directHandle(file);
         return handle == null ? file.getFilePointer() : handle.position();
     }
 
     public static long length(RandomAccessFile file) throws IOException {
-        FileHandle handle = handle(descriptor(file));
+        FileHandle handle = directHandle(file);
         return handle == null ? file.length() : handle.length();
     }
 
     public static void setLength(RandomAccessFile file, long length) throws IOException {
-        FileHandle handle = handle(descriptor(file));
+        FileHandle handle = directHandle(file);
         if (handle == null) {
             file.setLength(length);
         } else {

@@ -1,0 +1,57 @@
+package dev.ariadne.sim.agent;
+
+import java.util.Arrays;
+import java.util.Set;
+import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Examines the call sites and constants that a program class links at run time. The JVM links each of them once, so a result that keeps objects
+ * of one process would show them to the next.
+ */
+final class DynamicCalls extends MethodVisitor {
+    private static final String SWITCHES = "java/lang/runtime/SwitchBootstraps";
+
+    /** Classes of bootstrap methods whose results keep no objects of the program. */
+    private static final Set<String> STATELESS = Set.of(
+            "java/lang/invoke/LambdaMetafactory",
+            "java/lang/invoke/StringConcatFactory",
+            "java/lang/runtime/ObjectMethods",
+            SWITCHES);
+
+    private final Set<String> retainingBootstraps;
+
+    DynamicCalls(MethodVisitor next, Set<String> retainingBootstraps) {
+        super(Opcodes.ASM9, next);
+        this.retainingBootstraps = retainingBootstraps;
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        Handle linker = bootstrap;
+        if (bootstrap.getOwner().equals(SWITCHES) && hasEnumLabels(bootstrap, arguments)) {
+            linker = new Handle(
+                    Opcodes.H_INVOKESTATIC, Rules.HOOKS + "SwitchHooks", "link", bootstrap.getDesc(), false);
+        } else if (!STATELESS.contains(bootstrap.getOwner()) && !bootstrap.getOwner().startsWith(Rules.HOOKS)) {
+            retainingBootstraps.add(bootstrap.getOwner());
+        }
+        super.visitInvokeDynamicInsn(name, descriptor, linker, arguments);
+    }
+
+    private static boolean hasEnumLabels(Handle bootstrap, Object[] labels) {
+        return bootstrap.getName().equals("enumSwitch")
+                || Arrays.stream(labels)
+                        .anyMatch(label -> label instanceof ConstantDynamic constant
+                                && constant.getDescriptor().equals("Ljava/lang/Enum$EnumDesc;"));
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        if (value instanceof ConstantDynamic constant && !InitializationChecks.isCoverage(constant.getName())) {
+            retainingBootstraps.add(constant.getBootstrapMethod().getOwner());
+        }
+        super.visitLdcInsn(value);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.ariadne.sim.agent;
+
+import dev.ariadne.sim.hook.ClassShape;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/**
+ * Adds a check to each instruction at which the JVM initializes a class (JVMS 5.5). A reusable class calls the generated check of the target
+ * directly. Any other class knows nothing about its targets until it runs, and calls a hook.
+ */
+final class InitializationChecks extends MethodVisitor {
+    private final ProgramClass.Context context;
+    private final Hierarchy hierarchy;
+    private final boolean checksOnEntry;
+    private final boolean checksOwnFields;
+
+    /** Labels at the current position, and their replacements where a check was inserted between a label and its {@code new} instruction. */
+    private final List<Label> here = new ArrayList<>();
+
+    private final Map<Object, Object> moved = new HashMap<>();
+
+    /** @param isLean whether the method is close to the JVM's size limit, so that redundant checks must be left out */
+    InitializationChecks(MethodVisitor next, ProgramClass.Context context, int access, String method, boolean isLean) {
+        super(Opcodes.ASM9, next);
+        this.context = context;
+        hierarchy = context.hierarchy();
+        boolean hasCheck = context.shape().hasCheck && !method.equals("<clinit>") && !isCoverage(method);
+        checksOnEntry = hasCheck && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
+        // After a thread switch, the fields can hold the values of another process.
+        checksOwnFields = hasCheck && !isLean;
+    }
+
+    /** Whether JaCoCo added a member. Its probes belong to the JVM, not to a process. */
+    static boolean isCoverage(String member) {
+        return member.startsWith("$jacoco");
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        if (checksOnEntry) {
+            check(context.name());
+        }
+    }
+
+    private void check(String type) {
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, type, ClassShape.CHECK, "()V", false);
+    }
+
+    private boolean isOtherProgramClass(String type) {
+        return !type.equals(context.name()) && hierarchy.isOfProgram(type);
+    }
+
+    private void awaitJvm(String type) {
+        super.visitLdcInsn(Type.getObjectType(type));
+        super.visitMethodInsn(
+                Opcodes.INVOKESTATIC, Rules.HOOKS + "JvmInitializers", "await", "(Ljava/lang/Class;)V", false);
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        super.visitLabel(label);
+        here.add(label);
+    }
+
+    @Override
+    public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
+        super.visitFrame(type, localCount, move(locals), stackCount, move(stack));
+    }
+
+    /** A frame identifies an object under construction by the label of its {@code new} instruction. */
+    private Object[] move(Object[] types) {
+        Object[] result = types.clone();
+        for (int i = 0; i < result.length; i++) {
+            result[i] = moved.getOrDefault(result[i], result[i]);
+        }
+        return result;
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        boolean isChecked = opcode == Opcodes.NEW && isOtherProgramClass(type);
+        if (isChecked && !context.shape().isReusable) {
+            awaitJvm(type);
+            Label instruction = new Label();
+            super.visitLabel(instruction);
+            for (Label label : here) {
+                moved.put(label, instruction);
+            }
+        }
+        if (opcode == Opcodes.NEW) {
+            here.clear();
+        }
+        super.visitTypeInsn(opcode, type);
+        if (isChecked && context.shape().isReusable && hierarchy.isInitialized(type)) {
+            check(type); // before the constructor's arguments are evaluated
+        }
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        if (opcode == Opcodes.INVOKESTATIC && isOtherProgramClass(type)) {
+            if (!context.shape().isReusable) {
+                awaitJvm(type);
+            } else if (hierarchy.isInitialized(type) && hierarchy.isNative(type, name + descriptor)) {
+                check(type); // every other static method checks on entry
+            }
+        }
+        super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
+        boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+        String target = type;
+        if (isStatic && hierarchy.isOfProgram(type) && !isCoverage(name)) {
+            String holder = context.shape().isReusable ? hierarchy.holder(type, name) : null;
+            target = holder == null ? type : holder;
+            checkField(target, name);
+        }
+        super.visitFieldInsn(opcode, target, name, descriptor);
+    }
+
+    private void checkField(String type, String field) {
+        Hierarchy.Info declaring = hierarchy.declaring(type, field);
+        if (declaring.name.equals(context.name())) {
+            if (checksOwnFields) {
+                check(declaring.name);
+            }
+        } else if (!context.shape().isReusable) {
+            checkAtRunTime(type, field);
+        } else if (!declaring.isInterface && hierarchy.isInitialized(declaring.name)) {
+            if (declaring.isPublic || packageOf(declaring.name).equals(packageOf(context.name()))) {
+                check(declaring.name);
+            } else {
+                checkAtRunTime(type, field);
+            }
+        }
+    }
+
+    private void checkAtRunTime(String type, String field) {
+        super.visitLdcInsn(Type.getObjectType(type));
+        super.visitLdcInsn(field);
+        super.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Rules.HOOKS + "InitHooks",
+                "accesses",
+                "(Ljava/lang/Class;Ljava/lang/String;)V",
+                false);
+    }
+
+    private static String packageOf(String type) {
+        return type.substring(0, 1 + type.lastIndexOf('/'));
+    }
+}

@@ -1,0 +1,12 @@
+package dev.ariadne.sim.agent;
+
+import dev.ariadne.sim.hook.ClassShape;
+import java.util.List;
+
+/**
+ * The result of rewriting a program class.
+ *
+ * @param retainingBootstraps the classes of bootstrap methods whose results could keep objects from an earlier process
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
+public record RewrittenClass(byte[] file, ClassShape shape, List<String> retainingBootstraps) {}

@@ -1,0 +1,55 @@
+package dev.ariadne.sim.agent;
+
+import java.lang.module.ResolvedModule;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Decides which classes exist once in the JVM and are shared by the test and its machines. All other classes belong to a program. */
+public final class SharedClasses {
+    /** Test libraries, whose objects pass between the test engine, the test and its machines. */
+    private static final String[] TEST_LIBRARIES = {
+        "org/junit/", "org/opentest4j/", "org/assertj/", "org/mockito/", "net/jqwik/"
+    };
+
+    private static final List<String> OTHERS =
+            List.of("java/", "dev/ariadne/sim/", "dev/ariadne/checker/", "org/jspecify/");
+
+    private static final Set<String> JDK_PACKAGES = jdkPackages();
+
+    private SharedClasses() {}
+
+    private static Set<String> jdkPackages() {
+        Set<String> packages = new HashSet<>();
+        for (ResolvedModule module : ModuleLayer.boot().configuration().modules()) {
+            String name = module.name();
+            boolean isInImage = module.reference()
+                    .location()
+                    .filter(location -> "jrt".equals(location.getScheme()))
+                    .isPresent();
+            if (isInImage && (name.startsWith("java.") || name.startsWith("jdk."))) {
+                module.reference().descriptor().packages().forEach(each -> packages.add(each.replace('.', '/')));
+            }
+        }
+        return packages;
+    }
+
+    /** @param type an internal name, such as {@code java/util/List} */
+    public static boolean contains(String type) {
+        return isOfJdk(type) || isOfTestLibrary(type) || OTHERS.stream().anyMatch(type::startsWith);
+    }
+
+    /** Whether the class is in a package of a JDK module. */
+    static boolean isOfJdk(String type) {
+        return JDK_PACKAGES.contains(type.substring(0, Math.max(0, type.lastIndexOf('/'))));
+    }
+
+    static boolean isOfTestLibrary(String type) {
+        for (String prefix : TEST_LIBRARIES) {
+            if (type.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

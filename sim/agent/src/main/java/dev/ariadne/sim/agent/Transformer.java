@@ -1,0 +1,125 @@
+package dev.ariadne.sim.agent;
+
+import dev.ariadne.sim.hook.ProgramLoader;
+import dev.ariadne.sim.hook.ProgramLoader.Definition;
+import dev.ariadne.sim.hook.ProgramLoaders;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.ClassFileTransformer;
+import java.nio.charset.StandardCharsets;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Rewrites classes as the JVM defines them: those of the JDK, of the shared test libraries, and of programs. Coverage agents run before this
+ * transformer, so they see the class files that the compiler wrote.
+ */
+final class Transformer implements ClassFileTransformer {
+    private static final byte[] INITIALIZER = "<clinit>".getBytes(StandardCharsets.US_ASCII);
+    private static final int MAJOR_VERSION_OFFSET = 6;
+
+    private final Rules rules;
+    private final Hierarchy hierarchy;
+
+    /** Shared classes that were rewritten before they were loaded. */
+    private final Set<String> rewrittenFirst = ConcurrentHashMap.newKeySet();
+
+    /** The last failure to rewrite a shared class. The JVM ignores exceptions from a transformer. */
+    @Nullable
+    volatile RuntimeException failure;
+
+    Transformer(Rules rules, Hierarchy hierarchy) {
+        this.rules = rules;
+        this.hierarchy = hierarchy;
+    }
+
+    /** Loads every class that rewriting needs, because the JVM does not show a transformer the classes that it loads itself. */
+    void warmUp(byte[] timer) {
+        rewriteShared("java/util/Timer", timer, true);
+        isShared(ClassLoader.getSystemClassLoader(), "java/util/Timer");
+        References.toCallsOf(new ClassReader(timer), rules);
+        rules.matched.clear();
+    }
+
+    /** Whether a class that is already loaded must be rewritten. */
+    boolean concerns(Class<?> loaded) throws IOException {
+        String type = loaded.getName().replace('.', '/');
+        if (!isShared(loaded.getClassLoader(), type)) {
+            return false;
+        }
+        if (Thread.class.isAssignableFrom(loaded) || rules.concerns(type)) {
+            return true;
+        }
+        try (InputStream in = loaded.getResourceAsStream("/" + type + ".class")) {
+            return in != null && References.toCallsOf(new ClassReader(in), rules);
+        }
+    }
+
+    private static boolean isShared(@Nullable ClassLoader loader, String type) {
+        if (SharedClasses.isOfTestLibrary(type)) {
+            return loader != null;
+        }
+        return SharedClasses.isOfJdk(type)
+                && (loader == null
+                        || loader == ClassLoader.getPlatformClassLoader()
+                        || loader.getClass().getClassLoader() == null && loader.getClass().getName().startsWith("jdk.internal.loader."));
+    }
+
+    @Override
+    public byte @Nullable [] transform(
+            @Nullable Module module,
+            @Nullable ClassLoader loader,
+            @Nullable String type,
+            @Nullable Class<?> redefined,
+            @Nullable ProtectionDomain domain,
+            byte[] file) {
+        ProgramLoader owner = ProgramLoaders.owner(loader);
+        if (loader != null && owner != null) {
+            return owner.rewrite(loader, file, redefined == null ? Definition.NEW : Definition.REDEFINED);
+        }
+        if (type == null || !isShared(loader, type)) {
+            return null;
+        }
+        try {
+            boolean isLoaded = redefined != null && !rewrittenFirst.contains(type);
+            byte[] rewritten = rewriteShared(type, file, isLoaded);
+            if (!isLoaded) {
+                rewrittenFirst.add(type);
+            }
+            return rewritten;
+        } catch (RuntimeException e) {
+            failure = new IllegalStateException("Cannot instrument " + type + " on JDK " + Runtime.version(), e);
+            return null;
+        }
+    }
+
+    private byte @Nullable [] rewriteShared(String type, byte[] file, boolean isLoaded) {
+        ClassReader reader = new ClassReader(file);
+        if (reader.readUnsignedShort(MAJOR_VERSION_OFFSET) < Opcodes.V1_6) {
+            return null; // JUnit 4, whose classes cannot have stack map frames
+        }
+        boolean needsAll = rules.concerns(type)
+                || (!isLoaded && hasInitializer(file))
+                || type.equals("java/lang/Thread")
+                || hierarchy.isThread(String.valueOf(reader.getSuperName()))
+                || References.toWaiting(reader);
+        if (needsAll) {
+            return JdkClass.rewrite(file, rules, hierarchy, type, isLoaded);
+        }
+        return References.toCallsOf(reader, rules) ? CallRewriter.rewrite(reader, rules, hierarchy) : null;
+    }
+
+    private static boolean hasInitializer(byte[] file) {
+        for (int i = 0; i + INITIALIZER.length <= file.length; i++) {
+            if (file[i] == '<' && Arrays.equals(file, i, i + INITIALIZER.length, INITIALIZER, 0, INITIALIZER.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

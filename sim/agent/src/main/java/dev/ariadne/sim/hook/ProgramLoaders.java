@@ -1,0 +1,182 @@
+package dev.ariadne.sim.hook;
+
+import java.lang.invoke.MethodHandles;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import jdk.internal.access.SharedSecrets;
+import jdk.internal.module.ServicesCatalog;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the class loaders whose classes run on machines: each {@link ProgramLoader}, and every loader that a program creates. */
+public final class ProgramLoaders {
+    private static final String HOOKS = "dev.ariadne.sim.hook.";
+    private static final long VALUES = Guest.UNSAFE.objectFieldOffset(ClassLoader.class, "classLoaderValueMap");
+    private static final long LOCKS = Guest.UNSAFE.objectFieldOffset(ClassLoader.class, "parallelLockMap");
+
+    /** Key of a {@link Registration} in the map that the JDK keeps in every loader. */
+    private static final String KEY = "dev.ariadne.sim";
+
+    private static final class Registration {
+        final ProgramLoader owner;
+        final Map<String, ClassShape> shapes = new ConcurrentHashMap<>();
+        boolean isSerial;
+
+        Registration(ProgramLoader owner) {
+            this.owner = owner;
+        }
+    }
+
+    private ProgramLoaders() {}
+
+    private static @Nullable Registration registration(@Nullable ClassLoader loader) {
+        Object values = loader == null ? null : Guest.UNSAFE.getReferenceVolatile(loader, VALUES);
+        return values == null ? null : (Registration) ((Map<?, ?>) values).get(KEY);
+    }
+
+    /** Returns the loader that rewrites the classes of the given one, or null if they are not part of a program. */
+    public static @Nullable ProgramLoader owner(@Nullable ClassLoader loader) {
+        Registration registration = registration(loader);
+        return registration == null ? null : registration.owner;
+    }
+
+    public static boolean isProgram(Class<?> type) {
+        return registration(type.getClassLoader()) != null;
+    }
+
+    /** Records the shape of a class that the loader is about to define. */
+    public static void remember(ClassLoader loader, String className, ClassShape shape) {
+        Registration registration = registration(loader);
+        if (registration != null) {
+            registration.shapes.put(className, shape);
+        }
+    }
+
+    /** Returns the shape of a class, or null if the class was not rewritten as part of a program. */
+    public static @Nullable ClassShape shape(Class<?> type) {
+        Registration registration = registration(type.getClassLoader());
+        return registration == null ? null : registration.shapes.get(Names.stable(type.getName()));
+    }
+
+    /** Called at the end of the constructor of every class loader. */
+    @SuppressWarnings("unchecked")
+    public static void created(ClassLoader loader) {
+        ProgramLoader owner = ownerOfNew(loader);
+        if (owner == null) {
+            return;
+        }
+        HashHooks.settle(loader, loader.getClass().getName());
+        Registration registration = new Registration(owner);
+        // The JVM locks a loader that is not parallel capable, which the scheduler cannot see. ClassLoader.loadClass takes the lock instead.
+        if (Guest.UNSAFE.getReference(loader, LOCKS) == null) {
+            Guest.UNSAFE.putReference(loader, LOCKS, new ConcurrentHashMap<>());
+            registration.isSerial = true;
+        }
+        ((Map<Object, Object>) SharedSecrets.getJavaLangAccess().createOrGetClassLoaderValueMap(loader))
+                .put(KEY, registration);
+    }
+
+    private static @Nullable ProgramLoader ownerOfNew(ClassLoader loader) {
+        if (loader instanceof ProgramLoader itself) {
+            return itself;
+        }
+        if (loader.getClass().getName().startsWith("jdk.internal.reflect.")) {
+            return null;
+        }
+        Guest guest = Guest.current();
+        if (guest != null) {
+            return owner(guest.systemLoader());
+        }
+        ProgramLoader inherited = owner(loader.getParent());
+        if (inherited != null || !(Thread.currentThread().getContextClassLoader() instanceof ProgramLoader)) {
+            return inherited;
+        }
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(new CreatingTest());
+    }
+
+    /** Finds the test class that creates a loader, since the test can pass the loader's classes to a machine. */
+    private static final class CreatingTest
+            implements Function<Stream<StackWalker.StackFrame>, @Nullable ProgramLoader> {
+        @Override
+        public @Nullable ProgramLoader apply(Stream<StackWalker.StackFrame> frames) {
+            for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
+                ClassLoader loader = all.next().getDeclaringClass().getClassLoader();
+                if (loader != null) {
+                    return owner(loader);
+                }
+            }
+            return null;
+        }
+    }
+
+    /** Lets {@link java.util.ServiceLoader} find the providers in those JDK modules that belong to the application class loader. */
+    public static void inheritServices(ClassLoader loader, ClassLoader application) {
+        ServicesCatalog services = ServicesCatalog.getServicesCatalogOrNull(application);
+        if (services != null) {
+            ServicesCatalog.putServicesCatalog(loader, services);
+        }
+    }
+
+    public static boolean isSerial(ClassLoader loader) {
+        Registration registration = registration(loader);
+        return registration != null && registration.isSerial;
+    }
+
+    public static Object serialLock(ClassLoader loader, String className) {
+        return loader;
+    }
+
+    /** Whether a loader is asked for a hook. Every loader must find the hooks, and the program must not see the request. */
+    public static boolean isHook(ClassLoader loader, @Nullable String className) {
+        return isHook(className);
+    }
+
+    public static boolean isHook(@Nullable String className) {
+        return className != null && className.startsWith(HOOKS);
+    }
+
+    public static Class<?> hook(ClassLoader loader, String className) throws ClassNotFoundException {
+        return hook(className);
+    }
+
+    public static Class<?> hook(String className) throws ClassNotFoundException {
+        return Class.forName(className, false, null);
+    }
+
+    /** Returns the loader of the machine's classes as its system class loader. */
+    public static ClassLoader systemLoader(ClassLoader real) {
+        Guest guest = Guest.current();
+        return guest == null ? real : guest.systemLoader();
+    }
+
+    /** Rewrites a hidden class, which the JVM does not show to agents. */
+    public static byte @Nullable [] hiddenClass(
+            MethodHandles.Lookup lookup,
+            byte @Nullable [] file,
+            boolean initializes,
+            MethodHandles.Lookup.ClassOption[] options) {
+        ClassLoader loader = lookup.lookupClass().getClassLoader();
+        ProgramLoader owner = owner(loader);
+        if (owner == null || file == null) {
+            return file;
+        }
+        Guest.beginOutside();
+        try {
+            return owner.rewrite(loader, file, ProgramLoader.Definition.HIDDEN);
+        } finally {
+            Guest.endOutside();
+        }
+    }
+
+    public static byte @Nullable [] hiddenClass(
+            MethodHandles.Lookup lookup,
+            byte @Nullable [] file,
+            Object data,
+            boolean initializes,
+            MethodHandles.Lookup.ClassOption[] options) {
+        return hiddenClass(lookup, file, initializes, options);
+    }
+}
