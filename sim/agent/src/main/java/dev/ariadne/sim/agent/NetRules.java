@@ -214,6 +214,7 @@ final class NetRules {
         rules.refuse("java/net/InetAddressImpl.getLocalHostName()Ljava/lang/String;");
         rules.refuse("java/net/InetAddressImpl.getHostByAddr([B)Ljava/lang/String;");
         rules.answer(all + "L" + address + ";ZZ)[L" + address + ";", "NetHooks.getAllByName0");
+        rules.answer(all + "ZZ)[L" + address + ";", "NetHooks.getAllByName0");
         rules.answer(all + "Z)[L" + address + ";", "NetHooks.getAllByName0");
         rules.answer(named + "Z)Ljava/lang/String;", "NetHooks.getHostFromNameService");
         rules.answer(named + ")Ljava/lang/String;", "NetHooks.getHostFromNameService");

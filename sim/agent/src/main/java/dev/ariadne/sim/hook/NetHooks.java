@@ -109,6 +109,11 @@ public final class NetHooks {
         return getAllByName0(host, usesCache);
     }
 
+    public static InetAddress[] getAllByName0(String host, boolean checks, boolean usesCache)
+            throws UnknownHostException {
+        return getAllByName0(host, usesCache);
+    }
+
     public static InetAddress[] getAllByName0(String host, boolean usesCache) throws UnknownHostException {
         Guest guest = Descriptors.enter();
         try {
