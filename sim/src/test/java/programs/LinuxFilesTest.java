@@ -175,6 +175,15 @@ class LinuxFilesTest {
         assertThat(machine.list("/data")).isEmpty();
     }
 
+    @SimTest(seeds = 1)
+    void closing_a_standard_stream_affects_only_the_process(Sim sim) {
+        run(sim, sim.machine("one"), () -> {
+            new FileInputStream(FileDescriptor.in).close();
+            assertThat(FileDescriptor.in.valid()).isFalse();
+        });
+        assertThat(FileDescriptor.in.valid()).isTrue();
+    }
+
     private void storeOrCheck() throws IOException, InterruptedException {
         long far = 100L << 30;
         try (FileChannel channel = FileChannel.open(Path.of("/data"), CREATE, READ, WRITE)) {

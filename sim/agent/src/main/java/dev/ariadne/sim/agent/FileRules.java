@@ -26,6 +26,9 @@ final class FileRules {
         rules.leaveOut("java/io/FileCleanable.register(" + DESCRIPTOR + ")V", "StreamHooks.needsNoCleaner");
         rules.answer(INPUT + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
         rules.answer(RANDOM + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
+        for (String standard : new String[] {"in", "out", "err"}) {
+            rules.read("java/io/FileDescriptor." + standard, "StreamHooks.standard");
+        }
         rules.call("java/io/FileDescriptor.sync()V", "StreamHooks.sync");
         for (String method : new String[] {
             "read()I",

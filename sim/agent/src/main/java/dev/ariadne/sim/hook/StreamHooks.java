@@ -92,6 +92,22 @@ public final class StreamHooks {
         return true;
     }
 
+    /** Returns the process's own copy of a standard descriptor. Closing the shared one would close the real JVM's streams. */
+    public static FileDescriptor standard(FileDescriptor shared) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            return shared;
+        }
+        int number = shared == FileDescriptor.in ? 0 : shared == FileDescriptor.out ? 1 : 2;
+        String key = "standard descriptor " + number;
+        if (guest.statics().get(key) instanceof FileDescriptor known) {
+            return known;
+        }
+        FileDescriptor own = Descriptors.of(number);
+        guest.statics().put(key, own);
+        return own;
+    }
+
     // Closing: of whatever has a descriptor.
 
     /** In the place of {@code FileDescriptor.close}. */
