@@ -38,6 +38,10 @@ final class StateRules {
         rules.outsideIf(
                 "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
                 "StaticHooks.isStandardLevel");
+        // The JVM calls a long-lived loader only once for each class, so timing that call must not take simulated time.
+        for (String type : List.of("java/lang/ClassLoader", "jdk/internal/perf/PerfCounter")) {
+            rules.callWithin(type, "java/lang/System.nanoTime()J", "StaticHooks.realNanoTime");
+        }
         entropy(rules);
     }
 

@@ -65,6 +65,11 @@ public final class StaticHooks {
         put(Double.doubleToRawLongBits(value), slot);
     }
 
+    /** Reads the real clock, for the JVM's performance counters. */
+    public static long realNanoTime() {
+        return System.nanoTime();
+    }
+
     /** Returns whether a log level takes its localized name from the JDK's own resource bundle. */
     public static boolean isStandardLevel(Level level, Locale locale) {
         return level.getClass() == Level.class
