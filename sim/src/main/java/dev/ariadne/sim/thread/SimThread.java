@@ -675,6 +675,7 @@ public final class SimThread extends Guest {
 
     @Override
     public boolean holds(Object monitor) {
+        Objects.requireNonNull(monitor);
         return jdkMonitors.holds(monitor) || threads.monitors.holds(this, monitor);
     }
 
