@@ -34,7 +34,8 @@ public final class Mishaps {
             }
             case "exception" -> new Thread(() -> Integer.parseInt("x"), "parser").start();
             case "storage" -> System.loadLibrary("rocksdbjni");
-            case "library" -> System.load(Files.writeString(Path.of("/tmp/libsum.so"), "text").toString());
+            case "library" ->
+                System.load(Files.writeString(Path.of("/tmp/libsum.so"), "text").toString());
             case "process" -> describe();
             default -> throw new IllegalArgumentException(arguments[0]);
         }
@@ -49,8 +50,10 @@ public final class Mishaps {
     private static void describe() throws InterruptedException {
         Thread main = Thread.currentThread();
         ThreadGroup root = main.getThreadGroup().getParent();
-        System.out.println("main " + main.getId() + " in " + main.getThreadGroup().getName() + " under " + root.getName());
-        System.out.println("threads " + root.activeCount() + ", processes " + ProcessHandle.allProcesses().count());
+        System.out.println(
+                "main " + main.getId() + " in " + main.getThreadGroup().getName() + " under " + root.getName());
+        System.out.println("threads " + root.activeCount() + ", processes "
+                + ProcessHandle.allProcesses().count());
         System.out.println("host " + new ProcessBuilder().environment().get("HOSTNAME"));
         Cases.tell("pipeline", () -> ProcessBuilder.startPipeline(List.of(new ProcessBuilder("true"))));
         Thread early = new Thread(() -> System.out.println("interrupted " + Thread.interrupted()));

@@ -173,7 +173,10 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (exit == null) {
             exit = "exit " + status;
             List<Thread> hooks = runsHooks ? List.copyOf(shutdownHooks) : List.of();
-            host.later(0, "exit", () -> hooks.stream().filter(hook -> Guest.of(hook) == null).forEach(threads::start));
+            host.later(
+                    0,
+                    "exit",
+                    () -> hooks.stream().filter(hook -> Guest.of(hook) == null).forEach(threads::start));
             host.later(0, "exit", this::haltOnceOver);
             awaitsHooks = runsHooks;
         } else if (!runsHooks && awaitsHooks) { // Runtime.halt does not wait for a shutdown in progress
@@ -195,7 +198,9 @@ final class MachineProcess implements Booted, ThreadOwner {
     }
 
     private void haltOnceOver() {
-        if (awaitsHooks && shutdownHooks.stream().anyMatch(hook -> Guest.of(hook) instanceof SimThread thread && thread.isAlive())) {
+        if (awaitsHooks
+                && shutdownHooks.stream()
+                        .anyMatch(hook -> Guest.of(hook) instanceof SimThread thread && thread.isAlive())) {
             host.later(1_000_000, "exit", this::haltOnceOver);
         } else {
             files.deleteOnExit();
@@ -256,7 +261,7 @@ final class MachineProcess implements Booted, ThreadOwner {
             host.trace().tell(host.worldNow(), "cause", host.id(), host.id(), innermost.toString());
         }
         warn("uncaught exception in thread " + thread.thread().getName() + ": " + Failures.describe(thrown) + " at "
-                + Stacks.place(innermost));
+                + Stacks.place(thread, innermost));
         return true;
     }
 
@@ -337,7 +342,8 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public ForkJoinPool commonPool() {
         if (commonPool == null) {
-            ForkJoinPool created = CommonPoolHooks.create(); // may run the program's thread factory, and so switch threads
+            ForkJoinPool created =
+                    CommonPoolHooks.create(); // may run the program's thread factory, and so switch threads
             commonPool = Objects.requireNonNullElse(commonPool, created);
         }
         return commonPool;

@@ -45,7 +45,8 @@ final class MainMethod {
             return main.getParameterCount() == 0 ? MethodHandles.dropArguments(handle, 0, String[].class) : handle;
         } catch (ClassNotFoundException e) {
             throw new LaunchError(
-                    "main class " + className + " was not found. Check its fully qualified name and the test's class path.",
+                    "main class " + className
+                            + " was not found. Check its fully qualified name and the test's class path.",
                     null);
         } catch (LinkageError e) {
             throw new LaunchError("main class " + className + " cannot be loaded: " + e, e);

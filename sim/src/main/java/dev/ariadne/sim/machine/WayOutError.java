@@ -7,8 +7,9 @@ import java.net.URL;
 public final class WayOutError extends Error {
     private static final long serialVersionUID = 1;
 
-    static final String USUAL_REMEDY = "Configure the program so that it does not make this call, or replace the calling"
-            + " component in the test. The compatibility page of Ariadne lists what is not simulated.";
+    static final String USUAL_REMEDY =
+            "Configure the program so that it does not make this call, or replace the calling"
+                    + " component in the test. The compatibility page of Ariadne lists what is not simulated.";
 
     /** @param classes the loader of the program, used to find the library that made the call */
     WayOutError(String machine, String call, String remedy, ClassLoader classes) {

@@ -904,7 +904,8 @@ public final class SimThread extends Guest {
 
     @Override
     public void note(String kind, String text) {
-        simulate(() -> threads.host.trace().tell(threads.host.worldNow(), kind, threads.host.id(), threads.host.id(), text));
+        simulate(() ->
+                threads.host.trace().tell(threads.host.worldNow(), kind, threads.host.id(), threads.host.id(), text));
     }
 
     @Override

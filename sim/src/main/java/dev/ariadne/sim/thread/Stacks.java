@@ -37,6 +37,20 @@ public final class Stacks {
         return frame.getModuleName() == null && !frame.getClassName().startsWith("dev.ariadne.sim.");
     }
 
+    /** Like {@link #place(Throwable)}, for an exception that the current thread may still print. */
+    public static String place(SimThread current, Throwable thrown) {
+        // An exception keeps its first stack trace, and the simulator's frames are removed only when the program requests it.
+        boolean wasInside = current.inside;
+        current.inside = false;
+        StackTraceElement[] stack;
+        try {
+            stack = thrown.getStackTrace();
+        } finally {
+            current.inside = wasInside;
+        }
+        return place(plain(stack));
+    }
+
     /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */
     public static String place(Throwable thrown) {
         return place(plain(thrown.getStackTrace()));

@@ -27,7 +27,8 @@ class EscapeTest {
     @Test
     void an_unknown_native_library_is_not_loaded() {
         play("library");
-        assertThat(story).anyMatch(line -> line.contains("native library anything is not loaded on a simulated machine"));
+        assertThat(story)
+                .anyMatch(line -> line.contains("native library anything is not loaded on a simulated machine"));
     }
 
     @Test

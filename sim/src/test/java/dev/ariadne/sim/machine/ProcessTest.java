@@ -55,7 +55,8 @@ class ProcessTest {
     @Test
     void a_native_library_is_read_only_if_it_is_allowed() {
         assertThat(run(MISHAPS, "library").warnings()).anyMatch(text -> text.contains("libsum.so was not loaded"));
-        assertThat(run(machine -> machine.allowNative("sum"), MISHAPS, "library").warnings())
+        assertThat(run(machine -> machine.allowNative("sum"), MISHAPS, "library")
+                        .warnings())
                 .anyMatch(text -> text.contains("/tmp/libsum.so: invalid ELF header"));
     }
 

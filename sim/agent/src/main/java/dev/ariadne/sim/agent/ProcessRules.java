@@ -34,7 +34,8 @@ final class ProcessRules {
         rules.answer("java/lang/ProcessHandle.current()Ljava/lang/ProcessHandle;", "ProcessHooks.current");
         rules.answer("java/lang/ProcessHandle.of(J)Ljava/util/Optional;", "ProcessHooks.of");
         rules.answer("java/lang/ProcessHandle.allProcesses()Ljava/util/stream/Stream;", "ProcessHooks.allProcesses");
-        rules.answer("java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V", "ProcessHooks.setSecurityManager");
+        rules.answer(
+                "java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V", "ProcessHooks.setSecurityManager");
         if (Runtime.version().feature() < 24) { // later releases have no policies
             String policy = "java/security/Policy";
             rules.outside(policy + ".getPolicyNoCheck()L" + policy + ";");
@@ -51,6 +52,8 @@ final class ProcessRules {
         String classAndName = "(Ljava/lang/Class;Ljava/lang/String;";
         rules.answer("java/lang/Runtime.load0" + classAndName + ")V", "ProcessHooks.load");
         rules.answer("java/lang/Runtime.loadLibrary0" + classAndName + ")V", "ProcessHooks.loadLibrary");
+        // Class loading times itself, and happens only in the first process that needs a class.
+        rules.callWithin("java/lang/ClassLoader", "java/lang/System.nanoTime()J", "ProcessHooks.realNanoTime");
         // The JVM binds a native method once, for whichever process calls it first.
         rules.outside(
                 "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/String;)J",
@@ -69,10 +72,12 @@ final class ProcessRules {
                 "jdk/internal/loader/RawNativeLibraries$RawNativeLibraryImpl.find(Ljava/lang/String;)J",
                 "ForeignHooks.found");
         rules.returns(
-                "jdk/internal/loader/NativeLibraries$NativeLibraryImpl.find(Ljava/lang/String;)J", "ForeignHooks.found");
+                "jdk/internal/loader/NativeLibraries$NativeLibraryImpl.find(Ljava/lang/String;)J",
+                "ForeignHooks.found");
         rules.search("jdk/internal/foreign/abi/AbstractLinker");
-        String downcall = "jdk/internal/foreign/abi/AbstractLinker.downcallHandle0(Ljava/lang/foreign/FunctionDescriptor;"
-                + "[Ljava/lang/foreign/Linker$Option;)Ljava/lang/invoke/MethodHandle;";
+        String downcall =
+                "jdk/internal/foreign/abi/AbstractLinker.downcallHandle0(Ljava/lang/foreign/FunctionDescriptor;"
+                        + "[Ljava/lang/foreign/Linker$Option;)Ljava/lang/invoke/MethodHandle;";
         rules.outside(downcall); // it fills a cache of the JVM
         rules.result(downcall, "ForeignHooks.guarded");
     }

@@ -84,7 +84,9 @@ final class ThreadRules {
         String worker = "java/util/concurrent/ForkJoinWorkerThread";
         for (String type : List.of("java/lang/Thread", worker, worker + "$InnocuousForkJoinWorkerThread")) {
             rules.callWithin(
-                    type, "java/lang/ClassLoader.getSystemClassLoader()Ljava/lang/ClassLoader;", "ThreadHooks.systemLoader");
+                    type,
+                    "java/lang/ClassLoader.getSystemClassLoader()Ljava/lang/ClassLoader;",
+                    "ThreadHooks.systemLoader");
         }
         rules.search("jdk/internal/misc/InnocuousThread");
         for (String field : List.of(
@@ -101,7 +103,8 @@ final class ThreadRules {
                 "java/lang/Thread.dispatchUncaughtException(" + thrown + ")V",
                 "ThreadHooks.isSimulated",
                 "FailureHooks.dispatch");
-        rules.enter("java/lang/ThreadGroup.uncaughtException(Ljava/lang/Thread;" + thrown + ")V", "FailureHooks.handled");
+        rules.enter(
+                "java/lang/ThreadGroup.uncaughtException(Ljava/lang/Thread;" + thrown + ")V", "FailureHooks.handled");
 
         String task = "java/util/concurrent/FutureTask.";
         rules.enter(task + "setException(" + thrown + ")V", "FailureHooks.captured");

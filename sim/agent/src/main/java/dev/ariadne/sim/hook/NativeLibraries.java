@@ -110,8 +110,9 @@ final class NativeLibraries {
                     "The obstacle is native I/O: this library would bypass the simulated disk."
                             + " Configure a storage engine that is written in Java.");
         }
-        return new UnsatisfiedLinkError("native library " + name + " is not loaded on a simulated machine, because native I/O"
-                + " would bypass the simulation. If it only computes, allow it with Machine.allowNative or -Dsim.native.");
+        return new UnsatisfiedLinkError(
+                "native library " + name + " is not loaded on a simulated machine, because native I/O"
+                        + " would bypass the simulation. If it only computes, allow it with Machine.allowNative or -Dsim.native.");
     }
 
     private static void loadFromHost(MethodHandle load, Class<?> from, String library) {

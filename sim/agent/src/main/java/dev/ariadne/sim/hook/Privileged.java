@@ -44,7 +44,8 @@ final class Privileged {
     }
 
     private static IllegalStateException unsupported(Exception cause) {
-        return new IllegalStateException("Unsupported JDK " + Runtime.version() + ": its internals have changed", cause);
+        return new IllegalStateException(
+                "Unsupported JDK " + Runtime.version() + ": its internals have changed", cause);
     }
 
     /** Throws a possibly checked exception unchanged. */

@@ -80,6 +80,11 @@ public final class ProcessHooks {
         return guest != null && guest.statics().get(POLICY) instanceof Policy own ? own : real;
     }
 
+    /** Reads the real clock for the JDK's performance counters, so that they use no simulated time. */
+    public static long realNanoTime() {
+        return System.nanoTime();
+    }
+
     public static ProcessHandle current() {
         return new CurrentProcess(guest());
     }

@@ -42,7 +42,8 @@ public final class StateHooks {
             boolean isHidden = frame.getClassName().startsWith(OURS)
                     || frame.getClassName().contains("/") // a hidden class, such as a lambda
                     || frame.getClassName().startsWith("java.lang.invoke.LambdaForm")
-                    || (frame.getClassName().endsWith("$Holder") && frame.getClassName().startsWith("java.lang.invoke."))
+                    || (frame.getClassName().endsWith("$Holder")
+                            && frame.getClassName().startsWith("java.lang.invoke."))
                     || frame.getClassName().startsWith("jdk.internal.reflect.")
                     || frame.getClassName().contains("$$Lambda");
             if (!isHidden && !(isAsking && asks)) {

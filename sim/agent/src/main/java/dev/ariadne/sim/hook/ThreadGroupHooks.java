@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadGroupHooks {
     private static final String KEY = "java/lang/ThreadGroup.";
     private static final MethodHandle NEW_ROOT = Privileged.constructor(ThreadGroup.class);
-    private static final ThreadGroup JVM_ROOT = root(Objects.requireNonNull(Thread.currentThread().getThreadGroup()));
+    private static final ThreadGroup JVM_ROOT =
+            root(Objects.requireNonNull(Thread.currentThread().getThreadGroup()));
 
     private ThreadGroupHooks() {}
 
