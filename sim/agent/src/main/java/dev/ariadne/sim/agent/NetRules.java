@@ -8,11 +8,12 @@ import java.util.Set;
  * channels, their adaptors and selectors are the JDK's own code above that.
  */
 final class NetRules {
+    private static final int JDK = Runtime.version().feature();
     private static final String CH = "sun/nio/ch/";
     private static final String DESCRIPTOR = "Ljava/io/FileDescriptor;";
 
-    /** In older releases pipes are read and written as files are. */
-    private static final String PIPES = "FileDispatcherImpl.";
+    /** The dispatcher of files, which older releases also use for pipes. JDK 20 moved its methods into a superclass. */
+    private static final String PIPES = JDK >= 20 && JDK < 25 ? "UnixFileDispatcherImpl." : "FileDispatcherImpl.";
 
     /** What the JDK must have for sockets; see {@link JdkRequirements}. */
     static final List<Set<String>> NEEDED = List.of(
