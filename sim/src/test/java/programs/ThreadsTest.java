@@ -92,7 +92,7 @@ class ThreadsTest {
         return printed;
     }
 
-    private static List<String> real(Class<?> program) throws IOException, InterruptedException {
+    static List<String> real(Class<?> program) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",

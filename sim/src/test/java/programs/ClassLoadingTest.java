@@ -1,0 +1,126 @@
+package programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.ProgramFiles;
+import dev.ariadne.sim.world.Trace;
+import java.lang.invoke.MethodHandles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Classes behave on a machine as on a JVM of their own, in the first process and in later ones. */
+class ClassLoadingTest {
+    /** Runs a program twice on one machine, and returns the finished run. */
+    private static Sim twice(ClassLoader loader, String program, List<String> printed) {
+        Sim result = Sim.play(
+                sim -> {
+                    Machine machine = sim.machine("one", loader).onPrint(line -> printed.add("1 " + line));
+                    machine.main(program);
+                    sim.runFor(Duration.ofSeconds(5));
+                    machine.start();
+                    sim.runFor(Duration.ofSeconds(5));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(result.violation()).isNull();
+        return result;
+    }
+
+    @Test
+    void a_program_cannot_tell_that_its_classes_are_rewritten_or_reused() throws Exception {
+        List<String> expected = new ArrayList<>(ThreadsTest.real(ClassCases.class));
+        expected.addAll(List.copyOf(expected));
+        List<String> printed = new ArrayList<>();
+        Sim sim = twice(getClass().getClassLoader(), ClassCases.class.getName(), printed);
+        assertThat(printed).isEqualTo(expected);
+        assertThat(sim.warnings()).isEmpty();
+    }
+
+    public static final class Generates {
+        static final class Generated {}
+
+        private Generates() {}
+
+        public static void main(String[] arguments) throws Exception {
+            MethodHandles.lookup().defineClass(ClassCases.file(Generates.class.getName() + "$Generated"));
+            System.out.println("defined");
+        }
+    }
+
+    @Test
+    void generating_a_class_turns_reuse_off_with_a_warning() {
+        List<String> printed = new ArrayList<>();
+        Sim sim = twice(getClass().getClassLoader(), Generates.class.getName(), printed);
+        assertThat(printed).containsExactly("1 defined", "1 defined");
+        assertThat(sim.warnings()).singleElement().asString().contains("Class reuse is off", "generates classes");
+    }
+
+    @Test
+    void a_class_file_from_java_1_2_has_fresh_static_state(@TempDir Path classes) throws Exception {
+        ClassWriter old = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        old.visit(Opcodes.V1_2, Opcodes.ACC_PUBLIC, "Old", null, "java/lang/Object", null);
+        old.visitField(Opcodes.ACC_STATIC, "count", "I", null, null);
+        int access = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNCHRONIZED;
+        MethodVisitor main = old.visitMethod(access, "main", "([Ljava/lang/String;)V", null, null);
+        main.visitFieldInsn(Opcodes.GETSTATIC, "java/lang/System", "out", "Ljava/io/PrintStream;");
+        main.visitFieldInsn(Opcodes.GETSTATIC, "Old", "count", "I");
+        main.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/io/PrintStream", "println", "(I)V", false);
+        main.visitInsn(Opcodes.ICONST_1);
+        main.visitFieldInsn(Opcodes.PUTSTATIC, "Old", "count", "I");
+        main.visitInsn(Opcodes.RETURN);
+        main.visitMaxs(0, 0);
+        Files.write(classes.resolve("Old.class"), old.toByteArray());
+
+        List<String> printed = new ArrayList<>();
+        twice(new ProgramFiles(List.of(classes)), "Old", printed);
+        assertThat(printed).containsExactly("1 0", "1 0");
+    }
+
+    private static final class Library {
+        static int calls;
+    }
+
+    private enum Mode {
+        ON
+    }
+
+    private static int sharedCalls;
+
+    @SimTest(seeds = 2)
+    void each_process_of_a_test_has_its_own_static_state(Sim sim) {
+        List<String> seen = new ArrayList<>();
+        List<Mode> modes = new ArrayList<>();
+        List<Machine> machines = List.of(sim.machine("a"), sim.machine("b"));
+        for (Machine machine : machines) {
+            machine.run(() -> {
+                for (int i = 0; i < 3; i++) {
+                    Library.calls++;
+                    sharedCalls++;
+                    Thread.sleep(10);
+                }
+                seen.add(machine.name() + Library.calls);
+                modes.add(Mode.ON);
+            });
+        }
+        sim.runFor(Duration.ofSeconds(1));
+        machines.get(0).start();
+        sim.runFor(Duration.ofSeconds(1));
+
+        assertThat(seen).containsExactlyInAnyOrder("a3", "b3", "a3");
+        assertThat(sharedCalls).isEqualTo(9);
+        assertThat(modes).containsOnly(Mode.ON);
+    }
+}
