@@ -49,7 +49,6 @@
           <compilerArgs combine.children="append">
             <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
             <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
-            <arg>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</arg>
             <!-- Texts are joined without a call site, whose first link would run code that is intercepted. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -108,7 +107,6 @@
               <additionalOptions>
                 <option>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</option>
                 <option>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</option>
-                <option>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</option>
               </additionalOptions>
             </configuration>
           </plugin>

@@ -212,6 +212,7 @@ public final class ClassCases {
 
     private static void loaders() {
         tell("system loader", () -> ClassLoader.getSystemClassLoader() == ClassCases.class.getClassLoader());
+        tell("its parent", () -> ClassLoader.getSystemClassLoader().getParent().getName());
         tell("own loader", () -> isNow(((LongSupplier) create(new Isolated().loadClass(Clock.class.getName()))).getAsLong()));
         tell("racing initializer", () -> ((Callable<?>) create(new Isolated().loadClass(Race.class.getName()))).call());
         tell("hidden class", () -> isNow(((LongSupplier) create(MethodHandles.lookup()

@@ -50,9 +50,8 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     private volatile @Nullable String reuseObstacle;
 
     ProgramSpace(ProgramSource program) {
-        super("app", getPlatformClassLoader());
+        super(program.parent());
         this.program = program;
-        ProgramLoaders.inheritServices(this, getSystemClassLoader());
         setDefaultAssertionStatus(true); // regardless of the JVM's options
     }
 
@@ -143,7 +142,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         String path = name.replace('.', '/');
         ProgramSource.ClassFile file = name.contains("/") ? null : program.file(path).orElse(null);
         if (file == null) {
-            return getParent().loadClass(name); // agents add classes to the boot class path
+            return getPlatformClassLoader().loadClass(name); // agents add classes to the boot class path
         }
         definePackageOf(name, file.location());
         ProtectionDomain domain = domains.computeIfAbsent(

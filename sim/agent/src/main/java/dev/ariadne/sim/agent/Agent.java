@@ -36,7 +36,6 @@ public final class Agent {
         "java.util.concurrent.locks",
         "jdk.internal.access",
         "jdk.internal.misc",
-        "jdk.internal.module",
         "jdk.internal.vm",
         "sun.net.spi",
         "sun.net.www.http",

@@ -270,6 +270,10 @@ final class ProgramMethod extends CallRewriter {
         }
         if (opcode != Opcodes.INVOKESPECIAL && !isInterface && mayInheritHookedMethod(type, name + descriptor)) {
             linkLate(opcode == Opcodes.INVOKESTATIC, type, name, descriptor);
+        } else if (opcode != Opcodes.INVOKESTATIC && (name + descriptor).equals("getParent()Ljava/lang/ClassLoader;")) {
+            super.visitInsn(Opcodes.DUP);
+            super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+            call(Rules.hook("ProgramLoaders.parent"), "(Ljava/lang/Object;Ljava/lang/ClassLoader;)Ljava/lang/ClassLoader;");
         } else {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         }

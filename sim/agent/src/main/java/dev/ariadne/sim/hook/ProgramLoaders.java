@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import jdk.internal.access.SharedSecrets;
-import jdk.internal.module.ServicesCatalog;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the class loaders whose classes run on machines: each {@link ProgramLoader}, and every loader that a program creates. */
@@ -112,12 +111,9 @@ public final class ProgramLoaders {
         }
     }
 
-    /** Lets {@link java.util.ServiceLoader} find the providers in those JDK modules that belong to the application class loader. */
-    public static void inheritServices(ClassLoader loader, ClassLoader application) {
-        ServicesCatalog services = ServicesCatalog.getServicesCatalogOrNull(application);
-        if (services != null) {
-            ServicesCatalog.putServicesCatalog(loader, services);
-        }
+    /** Filters the result of {@code getParent} in a program. The real parent of a machine's loader has classes that are not rewritten. */
+    public static @Nullable ClassLoader parent(Object loader, @Nullable ClassLoader real) {
+        return loader instanceof ProgramLoader ? ClassLoader.getPlatformClassLoader() : real;
     }
 
     public static boolean isSerial(ClassLoader loader) {
