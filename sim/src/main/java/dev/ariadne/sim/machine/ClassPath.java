@@ -29,7 +29,7 @@ final class ClassPath {
     private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
     private static final Path JDK = Path.of(System.getProperty("java.home"));
     private static final List<Path> OF_JVM = entries();
-    private static final CopyOnWriteArrayList<Path> ENTRIES = new CopyOnWriteArrayList<>(OF_JVM);
+    private static final CopyOnWriteArrayList<Path> ENTRIES = new CopyOnWriteArrayList<>(withRealPaths(OF_JVM));
 
     private ClassPath() {}
 
@@ -95,6 +95,22 @@ final class ClassPath {
             }
         } else if (loader == APPLICATION) {
             paths.addAll(OF_JVM);
+        }
+        return paths;
+    }
+
+    /** Adds the targets of symbolic links, because the application class loader names its resources by their real paths. */
+    private static List<Path> withRealPaths(List<Path> entries) {
+        List<Path> paths = new ArrayList<>(entries);
+        for (Path entry : entries) {
+            try {
+                Path real = entry.toRealPath();
+                if (!real.equals(entry)) {
+                    paths.add(real);
+                }
+            } catch (IOException e) {
+                // The JVM also ignores an entry that does not exist.
+            }
         }
         return paths;
     }
