@@ -80,7 +80,7 @@ public final class ClassCases {
 
     static final class PaddedFile extends RandomAccessFile {
         PaddedFile() throws IOException {
-            super(Files.createTempFile("padded", ""). toFile(), "rw");
+            super(Files.createTempFile("padded", "").toFile(), "rw");
         }
 
         @Override
@@ -161,16 +161,20 @@ public final class ClassCases {
         tell("methods", () -> Arrays.toString(Stored.class.getDeclaredMethods()));
         tell("serial version", () -> ObjectStreamClass.lookup(Stored.class).getSerialVersionUID());
         tell("library in javax", Counter::next);
-        tell("xml", () -> DocumentBuilderFactory.newInstance()
-                .newDocumentBuilder()
-                .parse(new InputSource(new StringReader("<root/>")))
-                .getDocumentElement()
-                .getTagName());
-        tell("proxy", () -> ((IntSupplier) Proxy.newProxyInstance(
-                        ClassCases.class.getClassLoader(),
-                        new Class<?>[] {IntSupplier.class},
-                        (proxy, method, given) -> method.getName().length()))
-                .getAsInt());
+        tell(
+                "xml",
+                () -> DocumentBuilderFactory.newInstance()
+                        .newDocumentBuilder()
+                        .parse(new InputSource(new StringReader("<root/>")))
+                        .getDocumentElement()
+                        .getTagName());
+        tell(
+                "proxy",
+                () -> ((IntSupplier) Proxy.newProxyInstance(
+                                ClassCases.class.getClassLoader(),
+                                new Class<?>[] {IntSupplier.class},
+                                (proxy, method, given) -> method.getName().length()))
+                        .getAsInt());
         try {
             System.out.println(new ConcurrentHashMap<>().get(null));
         } catch (NullPointerException e) {
@@ -196,7 +200,9 @@ public final class ClassCases {
     }
 
     private static void indirectCalls() throws Throwable {
-        tell("clock by reflection", () -> isNow(System.class.getMethod("currentTimeMillis").invoke(null)));
+        tell(
+                "clock by reflection",
+                () -> isNow(System.class.getMethod("currentTimeMillis").invoke(null)));
         System.out.println("clock by handle: "
                 + isNow(MethodHandles.publicLookup()
                         .findStatic(System.class, "currentTimeMillis", MethodType.methodType(long.class))
@@ -213,11 +219,15 @@ public final class ClassCases {
     private static void loaders() {
         tell("system loader", () -> ClassLoader.getSystemClassLoader() == ClassCases.class.getClassLoader());
         tell("its parent", () -> ClassLoader.getSystemClassLoader().getParent().getName());
-        tell("own loader", () -> isNow(((LongSupplier) create(new Isolated().loadClass(Clock.class.getName()))).getAsLong()));
+        tell(
+                "own loader",
+                () -> isNow(((LongSupplier) create(new Isolated().loadClass(Clock.class.getName()))).getAsLong()));
         tell("racing initializer", () -> ((Callable<?>) create(new Isolated().loadClass(Race.class.getName()))).call());
-        tell("hidden class", () -> isNow(((LongSupplier) create(MethodHandles.lookup()
-                        .defineHiddenClass(file(Clock.class.getName()), true)
-                        .lookupClass()))
-                .getAsLong()));
+        tell(
+                "hidden class",
+                () -> isNow(((LongSupplier) create(MethodHandles.lookup()
+                                .defineHiddenClass(file(Clock.class.getName()), true)
+                                .lookupClass()))
+                        .getAsLong()));
     }
 }

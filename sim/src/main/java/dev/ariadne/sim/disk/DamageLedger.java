@@ -1,10 +1,10 @@
 package dev.ariadne.sim.disk;
 
-import java.util.function.LongConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** Which bytes of a file the medium has lost, what they were, and what of it running code has not seen yet. */
 final class DamageLedger {

@@ -1,10 +1,11 @@
 package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import org.jspecify.annotations.Nullable;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** An open file of a {@link SimDisk}, or a directory opened to be synced. Positions and sizes count bytes. */
 public final class DiskFile implements Closeable {
@@ -55,7 +56,12 @@ public final class DiskFile implements Closeable {
      * @throws DiskFullException if there is no room for any
      */
     public int write(long position, ByteBuffer from) throws IOException {
-        checkArgument(position <= bytesMax - from.remaining(), "write of %s bytes at %s of %s", from.remaining(), position, name);
+        checkArgument(
+                position <= bytesMax - from.remaining(),
+                "write of %s bytes at %s of %s",
+                from.remaining(),
+                position,
+                name);
         return transfers.write(file(), name, position, from);
     }
 

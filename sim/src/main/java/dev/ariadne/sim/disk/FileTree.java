@@ -1,14 +1,11 @@
 package dev.ariadne.sim.disk;
 
-import org.jspecify.annotations.Nullable;
 import com.google.common.collect.ImmutableSortedMap;
-import java.util.TreeMap;
-import java.util.Map;
-import java.nio.file.AccessDeniedException;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.PathWalk.Place;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -17,6 +14,9 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.NotLinkException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All directories of a {@link SimDisk}, by path, with what POSIX lets one do to them; what fails, fails as it does in {@code
@@ -289,7 +289,8 @@ public final class FileTree {
     }
 
     /** Sets an extended attribute, or removes it if the value is null. */
-    public void setUserAttribute(String path, boolean follows, String name, byte @Nullable [] value) throws IOException {
+    public void setUserAttribute(String path, boolean follows, String name, byte @Nullable [] value)
+            throws IOException {
         calls.clock.end(DiskCall.META, calls.begin("setxattr", path), 0);
         Node node = existing(find(path, follows), path);
         require(node, WRITABLE, path);
@@ -297,7 +298,8 @@ public final class FileTree {
         if (value != null) {
             next.put(name, value.clone());
         } else if (next.remove(name) == null) {
-            throw new FileSystemException(path, null, "Unable to delete extended attribute '" + name + "': No data available");
+            throw new FileSystemException(
+                    path, null, "Unable to delete extended attribute '" + name + "': No data available");
         }
         node.userAttributes = ImmutableSortedMap.copyOf(next);
         calls.watches.modified(node);
@@ -319,7 +321,9 @@ public final class FileTree {
     /** Returns the kind of entry at a path, or null if there is none. It takes no time and does not follow a final link. */
     public @Nullable Kind peek(String path) {
         Node node = peekNode(path);
-        return node == null ? null : node instanceof Folder ? Kind.DIRECTORY : node instanceof SimFile ? Kind.FILE : Kind.SYMBOLIC_LINK;
+        return node == null
+                ? null
+                : node instanceof Folder ? Kind.DIRECTORY : node instanceof SimFile ? Kind.FILE : Kind.SYMBOLIC_LINK;
     }
 
     /** Returns the names in a directory, or none if there is no directory. It takes no time. */

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.disk;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Verify.verify;
 
-import java.util.stream.LongStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -281,7 +281,8 @@ final class SimFile extends Node {
         memory = null;
         for (Change.OfFile change : undone) { // a store has happened even if the call that collected it has not
             if (change.isStore && change.bytes != null && change.offset < size) {
-                store(time, change.offset, Arrays.copyOf(change.bytes, (int) Math.min(change.length, size - change.offset)));
+                store(time, change.offset, Arrays.copyOf(change.bytes, (int)
+                        Math.min(change.length, size - change.offset)));
             }
         }
     }

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.disk;
 
-import java.util.stream.LongStream;
-import java.util.TreeMap;
 import dev.ariadne.sim.world.Mixer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Bytes by position, zero wherever nothing was written. It takes the room of what was written, not of its length, and copies share all
@@ -34,7 +34,9 @@ final class SparseBytes {
     private final TreeMap<Long, byte[]> far = new TreeMap<>();
 
     private byte[] chunk(long index) {
-        return index < chunks.length ? chunks[(int) index] : index < NEAR_CHUNKS ? ZEROS : far.getOrDefault(index, ZEROS);
+        return index < chunks.length
+                ? chunks[(int) index]
+                : index < NEAR_CHUNKS ? ZEROS : far.getOrDefault(index, ZEROS);
     }
 
     /** Returns true if nothing was written in the chunk that contains a position. */
@@ -118,13 +120,15 @@ final class SparseBytes {
             at += limit - inChunk;
         }
         if (!far.isEmpty() && from < to) {
-            far.subMap(from >> CHUNK_BITS, true, (to - 1) >> CHUNK_BITS, true).entrySet().removeIf(entry -> {
-                long start = entry.getKey() << CHUNK_BITS;
-                int first = (int) Math.max(0, from - start);
-                int limit = (int) Math.min(CHUNK, to - start);
-                Arrays.fill(entry.getValue(), first, limit, (byte) 0);
-                return first == 0 && limit == CHUNK;
-            });
+            far.subMap(from >> CHUNK_BITS, true, (to - 1) >> CHUNK_BITS, true)
+                    .entrySet()
+                    .removeIf(entry -> {
+                        long start = entry.getKey() << CHUNK_BITS;
+                        int first = (int) Math.max(0, from - start);
+                        int limit = (int) Math.min(CHUNK, to - start);
+                        Arrays.fill(entry.getValue(), first, limit, (byte) 0);
+                        return first == 0 && limit == CHUNK;
+                    });
         }
     }
 

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
 final class ClassPath {
     /** Jars that a build tool, an IDE or an agent adds. Machines do not see them, so that a seed does not depend on how the test was started. */
-    private static final Pattern LAUNCHER = Pattern.compile("/(surefire[^/]*|maven-surefire-common[^/]*|common-(java5|junit)[^/]*"
-            + "|gradle-worker[^/]*|idea_rt|junit[56]?-rt|junit-platform-(console|reporting)-\\d[^/]*|open-test-reporting[^/]*"
-            + "|org\\.jacoco\\.agent[^/]*|jacocoagent|ariadne-agent\\d+)\\.jar(!/|$)");
+    private static final Pattern LAUNCHER =
+            Pattern.compile("/(surefire[^/]*|maven-surefire-common[^/]*|common-(java5|junit)[^/]*"
+                    + "|gradle-worker[^/]*|idea_rt|junit[56]?-rt|junit-platform-(console|reporting)-\\d[^/]*|open-test-reporting[^/]*"
+                    + "|org\\.jacoco\\.agent[^/]*|jacocoagent|ariadne-agent\\d+)\\.jar(!/|$)");
 
     private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
     private static final Path JDK = Path.of(System.getProperty("java.home"));

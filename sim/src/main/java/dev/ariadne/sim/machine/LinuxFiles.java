@@ -30,7 +30,12 @@ final class LinuxFiles {
         this.host = host;
     }
 
-    static SystemFiles of(Machine machine, ThreadedHost host, OutputStream out, OutputStream err, Supplier<List<String>> descriptors) {
+    static SystemFiles of(
+            Machine machine,
+            ThreadedHost host,
+            OutputStream out,
+            OutputStream err,
+            Supplier<List<String>> descriptors) {
         LinuxFiles linux = new LinuxFiles(machine, host);
         linux.devices(out, err);
         linux.configuration();
@@ -60,12 +65,17 @@ final class LinuxFiles {
     private void configuration() {
         files.text("/etc/hosts", () -> {
             StringBuilder text = new StringBuilder("127.0.0.1\tlocalhost\n::1\tip6-localhost ip6-loopback\n");
-            machine.machines().names().all().forEach((name, address) -> text.append(address.getHostAddress() + "\t" + name + "\n"));
+            machine.machines()
+                    .names()
+                    .all()
+                    .forEach((name, address) -> text.append(address.getHostAddress() + "\t" + name + "\n"));
             return text.toString();
         });
         files.text("/etc/resolv.conf", "nameserver " + HostNames.NAME_SERVER + "\n");
         files.text("/etc/hostname", machine.name() + "\n");
-        files.text("/etc/os-release", "PRETTY_NAME=\"Ariadne Linux 1\"\nNAME=\"Ariadne Linux\"\nID=ariadne\nVERSION=\"1\"\nVERSION_ID=\"1\"\n");
+        files.text(
+                "/etc/os-release",
+                "PRETTY_NAME=\"Ariadne Linux 1\"\nNAME=\"Ariadne Linux\"\nID=ariadne\nVERSION=\"1\"\nVERSION_ID=\"1\"\n");
         files.text("/etc/timezone", "Etc/UTC\n");
         files.link("/etc/mtab", "/proc/mounts");
     }
@@ -99,8 +109,11 @@ final class LinuxFiles {
         files.text("/proc/version", "Linux version 6.1.0 (ariadne) #1 SMP\n");
         files.text("/proc/loadavg", () -> "0.00 0.00 0.00 1/" + threads() + " " + processId() + "\n");
         files.text("/proc/uptime", () -> seconds(ticks()) + " " + seconds(2 * ticks()) + "\n");
-        files.text("/proc/stat", () -> times("cpu ", 2 * ticks()) + times("cpu0", ticks()) + times("cpu1", ticks())
-                + "intr 0\nctxt 0\nbtime " + BOOT_SECONDS + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n");
+        files.text(
+                "/proc/stat",
+                () -> times("cpu ", 2 * ticks()) + times("cpu0", ticks()) + times("cpu1", ticks())
+                        + "intr 0\nctxt 0\nbtime " + BOOT_SECONDS
+                        + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n");
         files.link("/proc/mounts", "/proc/self/mounts");
         setting("kernel/hostname", machine.name());
         setting("kernel/ostype", "Linux");
@@ -130,12 +143,16 @@ final class LinuxFiles {
         files.text(self + "/comm", "java\n");
         files.text(self + "/cmdline", "java\0");
         files.text(self + "/statm", "524288 262144 0 1 0 262144 0\n");
-        files.text(self + "/stat", () -> id + " (java) S 1 " + id + " " + id + " 0 -1 0 0 0 0 0 0 0 0 0 20 0 " + threads()
-                + " 0 " + started + " 2147483648 262144 18446744073709551615" + " 0".repeat(27) + "\n");
-        files.text(self + "/status", () -> "Name:\tjava\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t" + id + "\nPid:\t" + id
-                + "\nPPid:\t1\nUid:\t1000\t1000\t1000\t1000\nGid:\t1000\t1000\t1000\t1000\nVmSize:\t 2097152 kB\n"
-                + "VmHWM:\t 1048576 kB\nVmRSS:\t 1048576 kB\nVmSwap:\t       0 kB\nThreads:\t" + threads()
-                + "\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n");
+        files.text(
+                self + "/stat",
+                () -> id + " (java) S 1 " + id + " " + id + " 0 -1 0 0 0 0 0 0 0 0 0 20 0 " + threads() + " 0 "
+                        + started + " 2147483648 262144 18446744073709551615" + " 0".repeat(27) + "\n");
+        files.text(
+                self + "/status",
+                () -> "Name:\tjava\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t" + id + "\nPid:\t" + id
+                        + "\nPPid:\t1\nUid:\t1000\t1000\t1000\t1000\nGid:\t1000\t1000\t1000\t1000\nVmSize:\t 2097152 kB\n"
+                        + "VmHWM:\t 1048576 kB\nVmRSS:\t 1048576 kB\nVmSwap:\t       0 kB\nThreads:\t" + threads()
+                        + "\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n");
         files.text(self + "/limits", """
                 Limit                     Soft Limit           Hard Limit           Units
                 Max cpu time              unlimited            unlimited            seconds

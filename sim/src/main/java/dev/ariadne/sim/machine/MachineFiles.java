@@ -1,20 +1,11 @@
 package dev.ariadne.sim.machine;
 
-import java.nio.file.FileSystemException;
-import java.util.stream.IntStream;
-import java.nio.channels.Channel;
-import java.nio.file.attribute.UserPrincipalLookupService;
-import java.nio.file.FileStore;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
-import dev.ariadne.sim.file.SystemFiles;
-import java.nio.channels.FileChannel;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
 import dev.ariadne.sim.file.OpenFile;
 import dev.ariadne.sim.file.SimFileSystemProvider;
 import dev.ariadne.sim.file.SimFiles;
+import dev.ariadne.sim.file.SystemFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.process.ThreadedHost;
@@ -23,13 +14,22 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.Channel;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a process, as the hooks of the JDK ask for them. */
@@ -55,10 +55,19 @@ final class MachineFiles extends FileCalls {
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
         temporaryDirectory = machine.properties().getOrDefault("java.io.tmpdir", SimFiles.TEMPORARY);
-        List<StandardStream> streams = standard.stream().map(StandardStream.class::cast).toList();
-        SystemFiles system = LinuxFiles.of(machine, host, streams.get(1).sink(), streams.get(2).sink(), this::descriptors);
+        List<StandardStream> streams =
+                standard.stream().map(StandardStream.class::cast).toList();
+        SystemFiles system = LinuxFiles.of(
+                machine, host, streams.get(1).sink(), streams.get(2).sink(), this::descriptors);
         files = new SimFiles(
-                disk, new ThreadDiskAccess(host), workingDirectory, host.draws("file.names"), ClassPath::contains, new ThreadServices(host), system, false);
+                disk,
+                new ThreadDiskAccess(host),
+                workingDirectory,
+                host.draws("file.names"),
+                ClassPath::contains,
+                new ThreadServices(host),
+                system,
+                false);
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (StandardStream stream : streams) {
@@ -258,7 +267,8 @@ final class MachineFiles extends FileCalls {
     }
 
     @Override
-    public Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena) throws IOException {
+    public Object mapSegment(FileChannel channel, FileChannel.MapMode mode, long position, long size, Object arena)
+            throws IOException {
         return files.mapSegment(channel, mode, position, size, arena);
     }
 
@@ -273,7 +283,9 @@ final class MachineFiles extends FileCalls {
     }
 
     @Override
-    public WatchKey register(Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
+    public WatchKey register(
+            Path path, WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers)
+            throws IOException {
         return files.register(path, watcher, events, modifiers);
     }
 

@@ -411,7 +411,9 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public void properties(@Nullable Properties replaced) {
-        properties = replaced == null ? SystemProperties.of(body.command(), space.program().classPath(), machine.properties()) : replaced;
+        properties = replaced == null
+                ? SystemProperties.of(body.command(), space.program().classPath(), machine.properties())
+                : replaced;
     }
 
     @Override

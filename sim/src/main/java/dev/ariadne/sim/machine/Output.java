@@ -41,7 +41,14 @@ final class Output extends OutputStream {
             Guest guest = Guest.current();
             SimThread.simulate(() -> {
                 String classPath = guest == null ? "" : guest.properties().getProperty("java.class.path", "");
-                host.trace().record(host.worldNow(), kind, host.id(), host.id(), 0, ClassPath.withStableNames(text, classPath));
+                host.trace()
+                        .record(
+                                host.worldNow(),
+                                kind,
+                                host.id(),
+                                host.id(),
+                                0,
+                                ClassPath.withStableNames(text, classPath));
                 reader.accept(text);
             });
         } else if (b != '\r') {

@@ -140,7 +140,8 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/');
-        ProgramSource.ClassFile file = name.contains("/") ? null : program.file(path).orElse(null);
+        ProgramSource.ClassFile file =
+                name.contains("/") ? null : program.file(path).orElse(null);
         if (file == null) {
             return getPlatformClassLoader().loadClass(name); // agents add classes to the boot class path
         }

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.machine;
 
-import java.io.OutputStream;
 import dev.ariadne.sim.file.SimFiles;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.ariadne.sim.hook.FileHandle;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A standard stream of a process: from it there is nothing to read, and what is written ends up in the trace. */
 final class StandardStream implements FileHandle {

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.file.SimFiles;
-import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.Attributes.Kind;
+import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
+import dev.ariadne.sim.file.SimFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,8 @@ final class TestFiles {
                 at += open.write(at, bytes);
             }
             Stamps stamps = tree.attributes(file.toString(), true).stamps();
-            if (stamps.modifiedMillis() == 0) { // the disk has no clock before the first boot, and zero means a missing file to java.io
+            if (stamps.modifiedMillis()
+                    == 0) { // the disk has no clock before the first boot, and zero means a missing file to java.io
                 long millis = SimFiles.INSTALLED_MILLIS;
                 tree.setStamps(file.toString(), true, new Stamps(millis, millis, millis, stamps.permissions()));
             }

@@ -1,13 +1,13 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.SegmentHookClass;
-import dev.ariadne.sim.process.ThreadedHost;
-import dev.ariadne.sim.hook.MappingHooks;
-import java.nio.MappedByteBuffer;
 import dev.ariadne.sim.file.IoCall;
 import dev.ariadne.sim.file.ProcessServices;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.MappingHooks;
+import dev.ariadne.sim.process.ThreadedHost;
 import java.io.IOException;
+import java.nio.MappedByteBuffer;
 
 /** The services that the files of a process get from its simulated threads. */
 final class ThreadServices implements ProcessServices {

@@ -39,7 +39,8 @@ public final class Stacks {
 
     /** Like {@link #place(Throwable)}, for an exception that the current thread may still print. */
     public static String place(SimThread current, Throwable thrown) {
-        // An exception keeps its first stack trace, and the simulator's frames are removed only when the program requests it.
+        // An exception keeps its first stack trace, and the simulator's frames are removed only when the program
+        // requests it.
         boolean wasInside = current.inside;
         current.inside = false;
         StackTraceElement[] stack;

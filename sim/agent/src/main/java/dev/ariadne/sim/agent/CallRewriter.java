@@ -112,7 +112,9 @@ class CallRewriter extends MethodVisitor {
         if (isMonitorMethod(called) || (called.equals(HASH_CODE) && !type.equals("java/lang/String"))) {
             return OBJECT;
         }
-        if (type.startsWith("[") || !rules.calledMethods.contains(called) || rules.calls.containsKey(type + "." + called)) {
+        if (type.startsWith("[")
+                || !rules.calledMethods.contains(called)
+                || rules.calls.containsKey(type + "." + called)) {
             return type;
         }
         String inherited = hierarchy.inherits(type, called);
@@ -179,7 +181,8 @@ class CallRewriter extends MethodVisitor {
             return handle;
         }
         String called = handle.getName() + handle.getDesc();
-        String declaring = isStatic && called.equals(HASH_CODE) ? handle.getOwner() : declaring(handle.getOwner(), called);
+        String declaring =
+                isStatic && called.equals(HASH_CODE) ? handle.getOwner() : declaring(handle.getOwner(), called);
         Hook hook = rules.calls.get(declaring + "." + called);
         if (hook == null) {
             return handle;

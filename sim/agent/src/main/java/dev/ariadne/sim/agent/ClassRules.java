@@ -33,7 +33,8 @@ final class ClassRules {
                 "ProgramLoaders.isSerial",
                 "ProgramLoaders.serialLock");
         rules.answerIf(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.isHook", "ProgramLoaders.hook");
-        String options = "Z[Ljava/lang/invoke/MethodHandles$Lookup$ClassOption;)Ljava/lang/invoke/MethodHandles$Lookup;";
+        String options =
+                "Z[Ljava/lang/invoke/MethodHandles$Lookup$ClassOption;)Ljava/lang/invoke/MethodHandles$Lookup;";
         rules.replaceFirstArgument(LOOKUP + "defineHiddenClass([B" + options, "ProgramLoaders.hiddenClass");
         rules.replaceFirstArgument(
                 LOOKUP + "defineHiddenClassWithClassData([B" + OBJECT + options, "ProgramLoaders.hiddenClass");
@@ -54,7 +55,8 @@ final class ClassRules {
         rules.enter(
                 "java/lang/reflect/Field.getFieldAccessor(" + OBJECT + ")Ljdk/internal/reflect/FieldAccessor;",
                 "InitHooks.accesses");
-        rules.returns("java/lang/invoke/DirectMethodHandle.staticBase(" + OBJECT + ")" + OBJECT, "InitHooks.staticBase");
+        rules.returns(
+                "java/lang/invoke/DirectMethodHandle.staticBase(" + OBJECT + ")" + OBJECT, "InitHooks.staticBase");
         rules.enter(INVOKE, "InitHooks.invokes");
         rules.enter("java/lang/reflect/Constructor.newInstance([" + OBJECT + ")" + OBJECT, "InitHooks.constructs");
         String constructor = "Ljava/lang/reflect/Constructor;";
@@ -122,7 +124,8 @@ final class ClassRules {
                 generator + "(Lorg/mockito/internal/creation/bytebuddy/MockFeatures;)" + CLASS,
                 generator + "Static(" + CLASS + ")V",
                 generator + "Construction(" + CLASS + ")V");
-        // After the first mock, every call of Object.equals looks its receiver up in this map. That must not assign identity hashes.
+        // After the first mock, every call of Object.equals looks its receiver up in this map. That must not assign
+        // identity hashes.
         rules.callWithin(
                 "org/mockito/internal/util/concurrent/WeakConcurrentMap$LatentKey",
                 "java/lang/System.identityHashCode(" + OBJECT + ")I",

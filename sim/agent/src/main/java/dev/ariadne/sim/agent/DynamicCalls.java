@@ -32,9 +32,10 @@ final class DynamicCalls extends MethodVisitor {
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         Handle linker = bootstrap;
         if (bootstrap.getOwner().equals(SWITCHES) && hasEnumLabels(bootstrap, arguments)) {
-            linker = new Handle(
-                    Opcodes.H_INVOKESTATIC, Rules.HOOKS + "SwitchHooks", "link", bootstrap.getDesc(), false);
-        } else if (!STATELESS.contains(bootstrap.getOwner()) && !bootstrap.getOwner().startsWith(Rules.HOOKS)) {
+            linker =
+                    new Handle(Opcodes.H_INVOKESTATIC, Rules.HOOKS + "SwitchHooks", "link", bootstrap.getDesc(), false);
+        } else if (!STATELESS.contains(bootstrap.getOwner())
+                && !bootstrap.getOwner().startsWith(Rules.HOOKS)) {
             retainingBootstraps.add(bootstrap.getOwner());
         }
         super.visitInvokeDynamicInsn(name, descriptor, linker, arguments);

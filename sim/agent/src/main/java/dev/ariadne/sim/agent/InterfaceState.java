@@ -63,7 +63,13 @@ public final class InterfaceState {
                 String @Nullable [] interfaces) {
             version = classVersion & 0xffff;
             int flags = Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_SUPER;
-            super.visit(version < Opcodes.V1_5 ? Opcodes.V1_5 : classVersion, flags, holder(name), null, "java/lang/Object", null);
+            super.visit(
+                    version < Opcodes.V1_5 ? Opcodes.V1_5 : classVersion,
+                    flags,
+                    holder(name),
+                    null,
+                    "java/lang/Object",
+                    null);
         }
 
         @Override

@@ -99,7 +99,8 @@ final class ProgramClass extends ClassVisitor {
         if (version >= Opcodes.V1_5) {
             super.visit(classVersion, access, className, signature, parentName, interfaces);
         } else {
-            // The added code loads class constants, which needs Java 5. That version also checks the flags of interfaces.
+            // The added code loads class constants, which needs Java 5. That version also checks the flags of
+            // interfaces.
             super.visit(Opcodes.V1_5, modern(access), className, signature, parentName, interfaces);
         }
     }
@@ -142,7 +143,13 @@ final class ProgramClass extends ClassVisitor {
         return next == null
                 ? null
                 : new ProgramMethod(
-                        next, context, access, method, descriptor, version, loops.getOrDefault(method + descriptor, -1));
+                        next,
+                        context,
+                        access,
+                        method,
+                        descriptor,
+                        version,
+                        loops.getOrDefault(method + descriptor, -1));
     }
 
     /** Returns the method that receives the code of the static initializer, or null if {@link InterfaceState} has that code. */

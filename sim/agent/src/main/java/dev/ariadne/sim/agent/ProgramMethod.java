@@ -273,7 +273,9 @@ final class ProgramMethod extends CallRewriter {
         } else if (opcode != Opcodes.INVOKESTATIC && (name + descriptor).equals("getParent()Ljava/lang/ClassLoader;")) {
             super.visitInsn(Opcodes.DUP);
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
-            call(Rules.hook("ProgramLoaders.parent"), "(Ljava/lang/Object;Ljava/lang/ClassLoader;)Ljava/lang/ClassLoader;");
+            call(
+                    Rules.hook("ProgramLoaders.parent"),
+                    "(Ljava/lang/Object;Ljava/lang/ClassLoader;)Ljava/lang/ClassLoader;");
         } else {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         }

@@ -71,7 +71,8 @@ public final class References {
                 String name = reader.readUTF8(member, buffer);
                 boolean hasRule = tag == FIELD
                         ? rules.reads.containsKey(type + "." + name)
-                                || StaticSlots.of(rules).slot(type, name, reader.readUTF8(member + 2, buffer)) != StaticSlots.SHARED
+                                || StaticSlots.of(rules).slot(type, name, reader.readUTF8(member + 2, buffer))
+                                        != StaticSlots.SHARED
                         : rules.mayConcernCall(type, name + reader.readUTF8(member + 2, buffer));
                 if (hasRule) {
                     return true;

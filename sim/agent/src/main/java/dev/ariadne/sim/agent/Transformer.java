@@ -67,7 +67,8 @@ final class Transformer implements ClassFileTransformer {
         return SharedClasses.isOfJdk(type)
                 && (loader == null
                         || loader == ClassLoader.getPlatformClassLoader()
-                        || loader.getClass().getClassLoader() == null && loader.getClass().getName().startsWith("jdk.internal.loader."));
+                        || loader.getClass().getClassLoader() == null
+                                && loader.getClass().getName().startsWith("jdk.internal.loader."));
     }
 
     @Override

@@ -12,7 +12,12 @@ public final class ClassCaches {
     private static long[] offsets() {
         List<Long> offsets = new ArrayList<>();
         for (String field : new String[] {
-            "enumConstants", "enumConstantDirectory", "annotationData", "annotationType", "reflectionData", "classValueMap"
+            "enumConstants",
+            "enumConstantDirectory",
+            "annotationData",
+            "annotationType",
+            "reflectionData",
+            "classValueMap"
         }) {
             offsets.add(Guest.UNSAFE.objectFieldOffset(Class.class, field));
         }

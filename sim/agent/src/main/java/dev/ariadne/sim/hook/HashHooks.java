@@ -35,7 +35,9 @@ public final class HashHooks {
             Class<?> declaring = declaringHashCode(type);
             if (declaring != Object.class && declaring != Enum.class) {
                 boolean isValue = type.getClassLoader() == null
-                        && (Constable.class.isAssignableFrom(type) || type == Locale.class || Charset.class.isAssignableFrom(type));
+                        && (Constable.class.isAssignableFrom(type)
+                                || type == Locale.class
+                                || Charset.class.isAssignableFrom(type));
                 return isValue ? Kind.VALUE : Kind.COMPUTED;
             }
             boolean isShared = type == Class.class
@@ -130,7 +132,11 @@ public final class HashHooks {
         try {
             Kind kind = KINDS.get(object.getClass());
             if (needsIdentity || kind == Kind.IDENTITY || kind == Kind.NAME) {
-                write(object, kind == Kind.VALUE ? object.hashCode() : kind == Kind.NAME ? ofName(object) : guest.drawHash(ofName(object)));
+                write(
+                        object,
+                        kind == Kind.VALUE
+                                ? object.hashCode()
+                                : kind == Kind.NAME ? ofName(object) : guest.drawHash(ofName(object)));
             }
         } finally {
             guest.inside = false;

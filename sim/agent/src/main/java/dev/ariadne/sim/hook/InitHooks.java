@@ -34,7 +34,8 @@ public final class InitHooks {
         JvmInitializers.await(type);
         if (loader instanceof ProgramLoader program) {
             Guest guest = Guest.of(Thread.currentThread());
-            // Code outside the simulation must not run the program's initializers. The first real use of the class runs them.
+            // Code outside the simulation must not run the program's initializers. The first real use of the class runs
+            // them.
             if (guest == null || !guest.inside) {
                 program.initialize(type);
             }

@@ -77,8 +77,8 @@ public final class JvmInitializers {
 
     private static @Nullable Initializer blocking(Guest guest, Class<?> type) {
         for (Initializer initializer : of(guest)) {
-            boolean isNeeded =
-                    initializer.type == type || (!initializer.type.isInterface() && initializer.type.isAssignableFrom(type));
+            boolean isNeeded = initializer.type == type
+                    || (!initializer.type.isInterface() && initializer.type.isAssignableFrom(type));
             if (isNeeded && !guest.holds(initializer) && Guest.UNSAFE.shouldBeInitialized(type)) {
                 return initializer;
             }

@@ -68,7 +68,8 @@ public final class ProgramLoaders {
         }
         HashHooks.settle(loader, loader.getClass().getName());
         Registration registration = new Registration(owner);
-        // The JVM locks a loader that is not parallel capable, which the scheduler cannot see. ClassLoader.loadClass takes the lock instead.
+        // The JVM locks a loader that is not parallel capable, which the scheduler cannot see. ClassLoader.loadClass
+        // takes the lock instead.
         if (Guest.UNSAFE.getReference(loader, LOCKS) == null) {
             Guest.UNSAFE.putReference(loader, LOCKS, new ConcurrentHashMap<>());
             registration.isSerial = true;

@@ -65,7 +65,9 @@ public final class ReflectionHooks {
         for (Class<?> parameter : method.getParameterTypes()) {
             text.append(parameter.descriptorString());
         }
-        return text.append(')').append(method.getReturnType().descriptorString()).toString();
+        return text.append(')')
+                .append(method.getReturnType().descriptorString())
+                .toString();
     }
 
     public static Method[] sorted(Method[] all, Class<?> type) {
