@@ -55,6 +55,17 @@ import javax.management.remote.JMXConnectorServer;
 import javax.management.remote.JMXConnectorServerFactory;
 import javax.management.remote.JMXServiceURL;
 import javax.naming.InitialContext;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneRules;
+import java.time.zone.ZoneRulesProvider;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.stream.StreamResult;
+import javax.xml.transform.stream.StreamSource;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -73,6 +84,23 @@ public final class StaticStateCases {
         @Override
         protected Object[][] getContents() {
             return new Object[0][];
+        }
+    }
+
+    private static final class ExtraZone extends ZoneRulesProvider {
+        @Override
+        protected Set<String> provideZoneIds() {
+            return Set.of("Extra/Zone");
+        }
+
+        @Override
+        protected ZoneRules provideRules(String zone, boolean forCaching) {
+            return ZoneOffset.UTC.getRules();
+        }
+
+        @Override
+        protected NavigableMap<String, ZoneRules> provideVersions(String zone) {
+            return new TreeMap<>();
         }
     }
 
@@ -107,8 +135,13 @@ public final class StaticStateCases {
         URLConnection.setDefaultUseCaches("jar", false);
         tell("redirects", HttpURLConnection::getFollowRedirects);
         HttpURLConnection.setFollowRedirects(false);
+        System.setProperty("jdk.serialFilter", "maxdepth=1"); // too late to have an effect
         tell("filter", ObjectInputFilter.Config::getSerialFilter);
-        ObjectInputFilter.Config.setSerialFilter(ObjectInputFilter.Config.createFilter("maxdepth=9"));
+        if (ObjectInputFilter.Config.getSerialFilter() == null) {
+            ObjectInputFilter.Config.setSerialFilter(ObjectInputFilter.Config.createFilter("maxdepth=9"));
+        }
+        tell("zone known", () -> ZoneId.getAvailableZoneIds().contains("Extra/Zone"));
+        ZoneRulesProvider.registerProvider(new ExtraZone());
         tell("bean path", () -> Arrays.toString(Introspector.getBeanInfoSearchPath()));
         Introspector.setBeanInfoSearchPath(new String[] {"extra"});
         tell("levels", () -> Level.parse("WARNING") + " " + Level.parse("850"));
@@ -195,6 +228,13 @@ public final class StaticStateCases {
             ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
             engine.wrap(ByteBuffer.allocate(0), hello);
             return hello.flip().hashCode();
+        });
+        tell("xml", () -> {
+            StringWriter out = new StringWriter();
+            TransformerFactory.newInstance()
+                    .newTransformer()
+                    .transform(new StreamSource(new StringReader("<a>b</a>")), new StreamResult(out));
+            return out;
         });
         tell("naming", () -> new InitialContext().composeName("name", ""));
         tell("beans", () -> Introspector.getBeanInfo(Timer.class).getMethodDescriptors().length);

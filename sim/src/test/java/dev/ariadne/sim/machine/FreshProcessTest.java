@@ -34,6 +34,7 @@ class FreshProcessTest {
                 "caches: true",
                 "redirects: true",
                 "filter: null",
+                "zone known: false",
                 "bean path: [sun.beans.infos]",
                 "levels: WARNING 850",
                 "new level: NOTICE",
@@ -62,8 +63,8 @@ class FreshProcessTest {
 
     @Test
     void first_values_follow_the_properties_of_the_machine() {
-        assertThat(run("settings", Map.of("user.language", "de", "user.country", "CH")))
-                .contains("locale: de_CH");
+        assertThat(run("settings", Map.of("user.language", "de", "user.country", "CH", "jdk.serialFilter", "maxrefs=5")))
+                .contains("locale: de_CH", "filter: maxrefs=5");
     }
 
     @Test

@@ -30,6 +30,7 @@ final class ProcessStatics {
     private final Set<String> classes = new HashSet<>();
     private final Set<String> packages = new HashSet<>();
     private final Set<String> types = new HashSet<>();
+    private final Set<String> counterPackages = new HashSet<>();
     private final Set<String> supplied = new HashSet<>();
 
     /** The classes that are named in a declaration. */
@@ -67,6 +68,11 @@ final class ProcessStatics {
         }
     }
 
+    /** Declares all atomic counters of the given package and its subpackages, whose classes must be rewritten by another rule. */
+    void counters(String name) {
+        counterPackages.add(name);
+    }
+
     /** Names classes that use a declared field of their superclass under their own name. */
     void inheritedBy(String... subclasses) {
         named.addAll(List.of(subclasses));
@@ -82,7 +88,7 @@ final class ProcessStatics {
 
     /** Returns whether a field reference can be per-process. This test is cheap, because it reads no class file. */
     boolean mayInclude(String type, String descriptor) {
-        return named.contains(type) || types.contains(descriptor) || isInDeclaredPackage(type);
+        return named.contains(type) || isDeclaredByType(type, descriptor) || isIn(packages, type);
     }
 
     boolean isSupplied(String type, String field) {
@@ -98,11 +104,11 @@ final class ProcessStatics {
         if ((access & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_ENUM)) != 0) {
             return false;
         }
-        if (types.contains(descriptor)) {
+        if (isDeclaredByType(type, descriptor)) {
             return true;
         }
         boolean isPlainClass = (classAccess & (Opcodes.ACC_ENUM | Opcodes.ACC_INTERFACE)) == 0;
-        return (classes.contains(type) || (isPlainClass && isInDeclaredPackage(type)))
+        return (classes.contains(type) || (isPlainClass && isIn(packages, type)))
                 && !isConstant(type, access, descriptor);
     }
 
@@ -119,7 +125,13 @@ final class ProcessStatics {
         return (access & Opcodes.ACC_PUBLIC) != 0 && (type.startsWith("java") || type.startsWith("org/"));
     }
 
-    private boolean isInDeclaredPackage(String type) {
+    private boolean isDeclaredByType(String type, String descriptor) {
+        boolean isCounter = descriptor.equals("Ljava/util/concurrent/atomic/AtomicInteger;")
+                || descriptor.equals("Ljava/util/concurrent/atomic/AtomicLong;");
+        return types.contains(descriptor) || (isCounter && isIn(counterPackages, type));
+    }
+
+    private static boolean isIn(Set<String> packages, String type) {
         for (int end = type.lastIndexOf('/'); end > 0; end = type.lastIndexOf('/', end - 1)) {
             if (packages.contains(type.substring(0, end))) {
                 return true;

@@ -42,6 +42,14 @@ final class StateRules {
         for (String type : List.of("java/lang/ClassLoader", "jdk/internal/perf/PerfCounter")) {
             rules.callWithin(type, "java/lang/System.nanoTime()J", "StaticHooks.realNanoTime");
         }
+        // The JDK records some properties when it starts, so a process must record them before it can change them.
+        for (String method : List.of(
+                "getProperties()Ljava/util/Properties;",
+                "setProperties(Ljava/util/Properties;)V",
+                "setProperty(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;",
+                "clearProperty(Ljava/lang/String;)Ljava/lang/String;")) {
+            rules.enter("java/lang/System." + method, "StartupProperties.record");
+        }
         entropy(rules);
     }
 
@@ -67,6 +75,7 @@ final class StateRules {
         security(statics);
         network(statics);
         services(statics);
+        xml(statics);
         return statics;
     }
 
@@ -79,7 +88,11 @@ final class StateRules {
                 "java/util/ResourceBundle.referenceQueue",
                 "java/util/TimeZone.defaultTimeZone",
                 "java/util/Timer.nextSerialNumber");
+        statics.classes("jdk/internal/util/StaticProperty");
         statics.supplied(
+                "java/time/zone/ZoneRulesProvider.PROVIDERS",
+                "java/time/zone/ZoneRulesProvider.ZONES",
+                "java/time/zone/ZoneRulesProvider.ZONE_IDS",
                 "java/util/Locale.defaultLocale",
                 "java/util/Locale.defaultDisplayLocale",
                 "java/util/Locale.defaultFormatLocale");
@@ -160,7 +173,7 @@ final class StateRules {
                 "java/net/Socket.factory",
                 "java/net/URL.factory",
                 "java/net/URL.handlers",
-                "jdk/internal/net/http/HttpClientImpl.CLIENT_IDS",
+                "jdk/internal/net/http/AuthenticationFilter.caches",
                 "sun/net/www/URLConnection.proxiedHosts",
                 "sun/net/www/protocol/http/AuthCacheImpl.caches",
                 "sun/net/www/protocol/http/AuthCacheValue.cache",
@@ -169,6 +182,7 @@ final class StateRules {
         statics.classes(
                 "java/net/URLConnection",
                 "jdk/internal/net/http/ConnectionPool",
+                "jdk/internal/net/http/common/TimeSource",
                 "jdk/internal/net/http/common/Utils",
                 "sun/net/www/http/HttpClient",
                 "sun/net/www/http/KeepAliveCache",
@@ -176,6 +190,7 @@ final class StateRules {
                 "sun/net/www/protocol/http/AuthenticationInfo",
                 "sun/net/www/protocol/http/HttpURLConnection",
                 "sun/net/www/protocol/http/NegotiateAuthentication");
+        statics.counters("jdk/internal/net/http");
         statics.inheritedBy("sun/net/www/protocol/https/HttpsClient");
         statics.packages("com/sun/net/httpserver", "sun/net/httpserver");
     }
@@ -208,16 +223,36 @@ final class StateRules {
                 "javax/management/MBeanInfo.arrayGettersSafeMap",
                 "javax/management/MBeanServerInvocationHandler.mxbeanProxies",
                 "javax/management/StandardMBean.descriptors",
-                "javax/management/StandardMBean.mbeanInfoSafeMap",
+                "javax/management/StandardMBean.mbeanInfoSafeMap");
+        statics.classes(
+                "com/sun/jmx/mbeanserver/MXBeanIntrospector",
+                "com/sun/jmx/mbeanserver/StandardMBeanIntrospector",
+                "com/sun/jmx/remote/internal/ArrayNotificationBuffer");
+    }
+
+    private static void xml(ProcessStatics statics) {
+        statics.fields(
                 "com/sun/org/apache/xalan/internal/xsltc/dom/AdaptiveResultTreeImpl._documentURIIndex",
                 "com/sun/org/apache/xalan/internal/xsltc/dom/SAXImpl._documentURIIndex",
                 "com/sun/org/apache/xalan/internal/xsltc/dom/SimpleResultTreeImpl._documentURIIndex",
                 "com/sun/org/apache/xerces/internal/utils/XMLSecurityManager.printedWarnings",
                 "com/sun/org/apache/xml/internal/utils/SafeThread.threadNumber",
-                "jdk/xml/internal/XMLSecurityManager.printedWarnings");
+                "jdk/xml/internal/XMLSecurityManager.printedWarnings",
+                "com/sun/org/apache/xalan/internal/res/XSLMessages.XSLTBundle",
+                "com/sun/org/apache/xml/internal/res/XMLMessages.XMLBundle",
+                "com/sun/org/apache/xml/internal/serializer/CharInfo.m_getCharInfoCache",
+                "com/sun/org/apache/xpath/internal/res/XPATHMessages.XPATHBundle",
+                "jdk/xml/internal/SecuritySupport.cacheProps",
+                "jdk/xml/internal/SecuritySupport.firstTime");
         statics.classes(
-                "com/sun/jmx/mbeanserver/MXBeanIntrospector",
-                "com/sun/jmx/mbeanserver/StandardMBeanIntrospector",
-                "com/sun/jmx/remote/internal/ArrayNotificationBuffer");
+                "com/sun/org/apache/xerces/internal/dom/DOMMessageFormatter",
+                "com/sun/org/apache/xml/internal/serializer/OutputPropertiesFactory",
+                "javax/xml/datatype/FactoryFinder",
+                "javax/xml/parsers/FactoryFinder",
+                "javax/xml/stream/FactoryFinder",
+                "javax/xml/transform/FactoryFinder",
+                "javax/xml/validation/SchemaFactoryFinder",
+                "javax/xml/xpath/XPathFactoryFinder",
+                "jdk/xml/internal/JdkXmlConfig");
     }
 }

@@ -7,11 +7,15 @@ import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.zone.ZoneRulesProvider;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,8 @@ final class FirstValues {
                 case "java/util/Locale.defaultLocale" -> locale(guest.properties(), "");
                 case "java/util/Locale.defaultDisplayLocale" -> locale(guest.properties(), ".display");
                 case "java/util/Locale.defaultFormatLocale" -> locale(guest.properties(), ".format");
+                case "java/time/zone/ZoneRulesProvider.PROVIDERS" -> new CopyOnWriteArrayList<>();
+                case "java/time/zone/ZoneRulesProvider.ZONES" -> new ConcurrentHashMap<>(512);
                 case "java/util/logging/LogManager.manager" -> manager(guest);
                 case "java/security/Security.props" -> securityProperties(guest);
                 default -> null;
@@ -37,11 +43,21 @@ final class FirstValues {
         }
     }
 
-    /** Adds the entries that static initializers of other classes put into a group's collections. */
-    static void complete(StaticGroup group) {
-        if (group.className.equals("java/util/logging/Level$KnownLevel")) {
-            addStandardLevels(group.type());
+    /** Fills the collections of a group that the copy of its static initializer leaves empty. */
+    static void complete(Guest guest, StaticGroup group) {
+        switch (group.className) {
+            case "java/util/logging/Level$KnownLevel" -> addStandardLevels(group.type());
+            case "java/time/zone/ZoneRulesProvider" -> addZoneProviders(guest);
+            default -> {}
         }
+    }
+
+    /** Reuses the JVM's time zone database, which is too large for each process to parse. */
+    private static void addZoneProviders(Guest guest) {
+        long offset = Guest.UNSAFE.objectFieldOffset(ZoneRulesProvider.class, "PROVIDERS");
+        List<?> real = (List<?>) Guest.UNSAFE.getReference(ZoneRulesProvider.class, offset);
+        ZoneRulesProvider.registerProvider((ZoneRulesProvider) real.get(0));
+        ServiceLoader.load(ZoneRulesProvider.class, guest.systemLoader()).forEach(ZoneRulesProvider::registerProvider);
     }
 
     private static void addStandardLevels(Class<?> knownLevel) {

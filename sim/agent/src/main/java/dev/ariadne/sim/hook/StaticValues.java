@@ -80,7 +80,7 @@ final class StaticValues {
         try {
             FirstValues.supply(guest, group, references);
             group.initializer().run();
-            FirstValues.complete(group);
+            FirstValues.complete(guest, group);
             isInitialized = true;
         } catch (RuntimeException e) {
             failure = e;

@@ -1,0 +1,36 @@
+package dev.ariadne.sim.hook;
+
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Initializes a process's copy of the properties that the JDK records at startup, such as {@code user.home} and {@code jdk.serialFilter}.
+ * Each overload runs first in a method of {@link System} through which the process can change its properties.
+ */
+public final class StartupProperties {
+    private static volatile int slot = -1;
+
+    private StartupProperties() {}
+
+    public static void record() {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            if (slot < 0) {
+                slot = StaticGroup.slot("jdk/internal/util/StaticProperty.JAVA_HOME");
+            }
+            StaticValues.of(guest, slot);
+        }
+    }
+
+    public static void record(@Nullable Properties replacement) {
+        record();
+    }
+
+    public static void record(@Nullable String name) {
+        record();
+    }
+
+    public static void record(@Nullable String name, @Nullable String value) {
+        record();
+    }
+}
