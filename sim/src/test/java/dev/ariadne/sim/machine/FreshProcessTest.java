@@ -63,7 +63,9 @@ class FreshProcessTest {
 
     @Test
     void first_values_follow_the_properties_of_the_machine() {
-        assertThat(run("settings", Map.of("user.language", "de", "user.country", "CH", "jdk.serialFilter", "maxrefs=5")))
+        assertThat(run(
+                        "settings",
+                        Map.of("user.language", "de", "user.country", "CH", "jdk.serialFilter", "maxrefs=5")))
                 .contains("locale: de_CH", "filter: maxrefs=5");
     }
 
@@ -82,7 +84,7 @@ class FreshProcessTest {
     @ValueSource(strings = {"random", "services"})
     void a_seed_prints_the_same_in_its_first_and_second_run(String cases) {
         List<String> first = run(cases, Map.of());
-        assertThat(first).contains("done").noneMatch(line -> line.contains("Exception"));
+        assertThat(first).contains("done").noneMatch(line -> line.contains("Exception") || line.contains("Chmod"));
         assertThat(run(cases, Map.of())).isEqualTo(first);
     }
 

@@ -50,6 +50,11 @@ final class StateRules {
                 "clearProperty(Ljava/lang/String;)Ljava/lang/String;")) {
             rules.enter("java/lang/System." + method, "StartupProperties.record");
         }
+        rules.returns("java/lang/Thread.getContextClassLoader()Ljava/lang/ClassLoader;", "StaticHooks.contextLoader");
+        String preferences = "java/util/prefs/FileSystemPreferences.";
+        rules.answer(preferences + "lockFile(Z)Z", "PreferenceHooks.lockFile");
+        rules.answer(preferences + "unlockFile()V", "PreferenceHooks.unlockFile");
+        rules.call(preferences + "chmod(Ljava/lang/String;I)I", "PreferenceHooks.chmod");
         entropy(rules);
     }
 

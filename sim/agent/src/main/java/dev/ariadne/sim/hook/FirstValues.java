@@ -3,7 +3,6 @@ package dev.ariadne.sim.hook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +60,6 @@ final class FirstValues {
     }
 
     private static void addStandardLevels(Class<?> knownLevel) {
-        Lookup trusted = (Lookup)
-                Guest.UNSAFE.getReference(Lookup.class, Guest.UNSAFE.objectFieldOffset(Lookup.class, "IMPL_LOOKUP"));
         try {
             for (Level level : List.of(
                     Level.OFF,
@@ -74,7 +71,8 @@ final class FirstValues {
                     Level.FINER,
                     Level.FINEST,
                     Level.ALL)) {
-                trusted.findStatic(knownLevel, "add", MethodType.methodType(void.class, Level.class))
+                TrustedLookup.LOOKUP
+                        .findStatic(knownLevel, "add", MethodType.methodType(void.class, Level.class))
                         .invokeExact(level);
             }
         } catch (RuntimeException | Error e) {

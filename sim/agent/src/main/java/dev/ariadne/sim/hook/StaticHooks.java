@@ -65,6 +65,16 @@ public final class StaticHooks {
         put(Double.doubleToRawLongBits(value), slot);
     }
 
+    /**
+     * Hides a process's class loader from the JDK's static initializers. Their results are shared by the whole JVM, so they must not depend on
+     * the process that happened to trigger them.
+     */
+    public static @Nullable ClassLoader contextLoader(@Nullable ClassLoader loader, Thread thread) {
+        Guest guest = Guest.of(thread);
+        boolean isHidden = guest != null && thread == Thread.currentThread() && guest.isOutside();
+        return isHidden ? ClassLoader.getSystemClassLoader() : loader;
+    }
+
     /** Reads the real clock, for the JVM's performance counters. */
     public static long realNanoTime() {
         return System.nanoTime();
