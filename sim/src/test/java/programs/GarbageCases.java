@@ -121,6 +121,7 @@ public final class GarbageCases {
         return reference.refersTo(null);
     }
 
+    @SuppressWarnings("ReachabilityFenceUsage") // the call only makes the thread capture the object
     private static Reference<Object> capturedByThread() throws InterruptedException {
         Object captured = new Object();
         Thread thread = new Thread(() -> Reference.reachabilityFence(captured));

@@ -193,6 +193,7 @@ public final class StaticStateCases {
         });
     }
 
+    @SuppressWarnings("BanJNDI") // connects to its own JMX server on a simulated machine
     private static void services() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
         server.createContext("/", exchange -> {
@@ -258,5 +259,6 @@ public final class StaticStateCases {
         tell("loggers", () -> Collections.list(LogManager.getLogManager().getLoggerNames()));
         System.getLogger("cases").log(System.Logger.Level.INFO, "logged");
         tell("clock", System::nanoTime);
+        tell("identity hash", () -> new Object().hashCode());
     }
 }

@@ -76,8 +76,8 @@ public final class SystemFiles {
         int slash = absolute.indexOf('/', 1);
         String top = slash < 0 ? absolute : absolute.substring(0, slash);
         if (!isDirectory(top)
-                || files.tree().peek(absolute) != null
-                        && (files.tree().peek(absolute) != Kind.DIRECTORY || !isDirectory(absolute))) {
+                || (files.tree().peek(absolute) != null
+                        && (files.tree().peek(absolute) != Kind.DIRECTORY || !isDirectory(absolute)))) {
             return null;
         }
         Volume volume = switch (top) {

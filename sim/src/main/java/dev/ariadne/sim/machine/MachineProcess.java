@@ -256,7 +256,7 @@ final class MachineProcess implements Booted, ThreadOwner {
             status = 1;
         }
         host.trace().record(host.worldNow(), "uncaught", host.id(), host.id(), 0, thread + ": " + thrown);
-        Throwable innermost = Iterables.getLast(Failures.chain(thrown));
+        Throwable innermost = Objects.requireNonNull(Iterables.getLast(Failures.chain(thrown)));
         if (innermost != thrown) {
             host.trace().tell(host.worldNow(), "cause", host.id(), host.id(), innermost.toString());
         }

@@ -142,10 +142,10 @@ public final class Monitors {
     Object taken(SimThread thread, int hash, String className) {
         for (Monitor monitor : table) {
             if (monitor != null
-                    && monitor.hash == hash
                     && monitor.owner != null
                     && monitor.owner != thread
-                    && monitor.object.getClass().getName().equals(className)) {
+                    && monitor.object.getClass().getName().equals(className)
+                    && HashHooks.existingHash(monitor.object) == hash) {
                 return monitor.object;
             }
         }
@@ -182,28 +182,12 @@ public final class Monitors {
         return monitor != null && monitor.owner == thread;
     }
 
-    /** Like {@link #holds}, but does not assign an identity hash to the object. */
-    boolean holdsWithoutHash(SimThread thread, Object object) {
-        Monitor monitor = scan(object);
-        return monitor != null && monitor.owner == thread;
-    }
-
     /** Notifies all threads that wait on a thread object, as the JVM does when that thread ends. */
     void notifyEnded(Thread ended) {
-        Monitor monitor = scan(ended);
+        Monitor monitor = find(ended);
         while (monitor != null && !monitor.waiting.isEmpty()) {
             monitor.waiting.remove(0).wake();
         }
-    }
-
-    private @Nullable Monitor scan(Object object) {
-        for (int i = 0; size > 0 && i < table.length; i++) {
-            Monitor monitor = table[i];
-            if (monitor != null && monitor.object == object) {
-                return monitor;
-            }
-        }
-        return null;
     }
 
     /** Returns the object whose monitor a thread waits to enter, or null. */
@@ -359,17 +343,14 @@ public final class Monitors {
     // The table.
 
     /**
-     * Where the search for an object begins. The program may ask for the identity hash of what it locked, so that it has to be out of the seed.
-     * What the JDK locks may belong to the whole JVM, and then has none to give away; of that there is little at a time.
+     * Returns where the search for an object begins. This is not the identity hash, because assigning one would make the program's own hashes
+     * depend on which objects the JDK's caches happen to lock. The table is small, since it has only monitors that are held or awaited.
      */
-    private int hash(Object object) {
-        return areShared ? 0 : HashHooks.identityHashCode(object);
+    private static int hash(Object object) {
+        return object.getClass().getName().hashCode();
     }
 
     private @Nullable Monitor find(Object object) {
-        if (!areShared && HashHooks.hasNoHash(object)) {
-            return null; // Assigning a hash here would depend on which objects the JDK's caches happen to lock.
-        }
         int hash = hash(object);
         for (int at = hash & (table.length - 1); ; at = (at + 1) & (table.length - 1)) {
             Monitor monitor = table[at];

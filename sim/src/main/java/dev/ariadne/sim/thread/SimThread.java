@@ -604,7 +604,7 @@ public final class SimThread extends Guest {
         while (awaited.isAlive() && threads.host.now() < until) {
             checkInterrupt();
             long left = until == Long.MAX_VALUE ? until : until - threads.host.now();
-            if (threads.monitors.holdsWithoutHash(this, awaited.thread)) {
+            if (threads.monitors.holds(this, awaited.thread)) {
                 await(awaited.thread, nanos == 0 ? 0 : left); // as on a JVM, joining releases the thread's monitor
             } else {
                 awaited.joiners.add(this);

@@ -154,7 +154,7 @@ class CallRewriter extends MethodVisitor {
             if (rewritten[i] instanceof Handle handle) {
                 Handle hooked = hooked(handle);
                 rewritten[i] = hooked;
-                if (hooked != handle && bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+                if (!hooked.equals(handle) && bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
                     site = capturing(descriptor, hooked);
                 }
             }

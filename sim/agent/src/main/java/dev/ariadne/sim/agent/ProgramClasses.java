@@ -84,6 +84,7 @@ public final class ProgramClasses {
      * @deprecated use {@link StaticFields#initialize}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static void initialize(Class<?> type) {
         new StaticFields(type).initialize();
     }

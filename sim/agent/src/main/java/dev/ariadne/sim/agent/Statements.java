@@ -56,7 +56,7 @@ final class Statements extends MethodVisitor {
     /** One entry for each instruction. */
     private final List<Statement> instructions = new ArrayList<>();
 
-    private final Map<Label, Integer> positions = new IdentityHashMap<>();
+    private final IdentityHashMap<Label, Integer> positions = new IdentityHashMap<>();
     private final List<Label> labels = new ArrayList<>();
     private final List<Jump> jumps = new ArrayList<>();
     private final List<Handler> handlers = new ArrayList<>();

@@ -67,8 +67,7 @@ final class Transformer implements ClassFileTransformer {
         return SharedClasses.isOfJdk(type)
                 && (loader == null
                         || loader == ClassLoader.getPlatformClassLoader()
-                        || loader.getClass().getClassLoader() == null
-                                && loader.getClass().getName().startsWith("jdk.internal.loader."));
+                        || loader.getClass().getName().startsWith("jdk.internal.loader."));
     }
 
     @Override

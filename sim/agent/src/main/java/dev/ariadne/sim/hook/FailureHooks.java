@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reports exceptions that end a thread or a task to the process, and tracks whether the program retrieves those of tasks. */
+@SuppressWarnings("overloads") // only rewritten bytecode calls these methods
 public final class FailureHooks {
     /** The state of a {@link FutureTask} whose task has thrown. */
     private static final int EXCEPTIONAL = 3;

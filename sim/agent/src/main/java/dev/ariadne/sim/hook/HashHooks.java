@@ -109,8 +109,8 @@ public final class HashHooks {
         }
     }
 
-    /** Whether an object certainly has no identity hash yet, so that no identity-based table can contain it. */
-    public static boolean hasNoHash(Object object) {
+    /** Whether an object certainly has no identity hash yet. */
+    private static boolean hasNoHash(Object object) {
         return hasNoHash(UNSAFE.getLong(Objects.requireNonNull(object), 0L));
     }
 

@@ -146,7 +146,7 @@ public final class InitHooks {
 
     public static boolean shouldBeInitialized(boolean real, Object unsafe, Class<?> type) {
         ClassShape shape = ProgramLoaders.shape(type);
-        return shape == null || !shape.hasCheck
+        return (shape == null || !shape.hasCheck)
                 ? real
                 : !isReady(Guest.UNSAFE.getReference(type, Guest.UNSAFE.objectFieldOffset(type, ClassShape.STATE)));
     }

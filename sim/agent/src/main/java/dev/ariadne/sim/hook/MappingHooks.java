@@ -64,9 +64,9 @@ public final class MappingHooks {
                     unmapped.run();
                 } finally {
                     Guest.endOutside();
+                    Reference.reachabilityFence(real);
                 }
             }
-            Reference.reachabilityFence(real);
         }
     }
 
