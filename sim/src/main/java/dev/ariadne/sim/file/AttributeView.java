@@ -1,6 +1,7 @@
 package dev.ariadne.sim.file;
 
 import dev.ariadne.sim.disk.Attributes.Stamps;
+import dev.ariadne.sim.hook.PermissionChecks;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.ProviderMismatchException;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record AttributeView(SimFiles files, String path, boolean follows, String name) implements PosixFileAttributeView {
     @Override
     public SimAttributes readAttributes() throws IOException {
+        PermissionChecks.read(path);
         return files.attributes(path, follows);
     }
 
@@ -41,6 +43,7 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
     }
 
     private void change(UnaryOperator<Stamps> change) throws IOException {
+        PermissionChecks.write(path);
         files.checkInside(path);
         files.run(() -> {
             Stamps stamps = files.tree().attributes(path, follows).stamps();
@@ -58,7 +61,8 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
         if (!(Objects.requireNonNull(owner) instanceof Accounts.Account)) {
             throw new ProviderMismatchException();
         }
-        if (!readAttributes().owner().equals(owner) && !files.isRoot) {
+        PermissionChecks.write(path);
+        if (!files.attributes(path, follows).owner().equals(owner) && !files.isRoot) {
             throw new FileSystemException(path, null, "Operation not permitted");
         }
     }

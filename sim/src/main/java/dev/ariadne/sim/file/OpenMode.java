@@ -1,6 +1,7 @@
 package dev.ariadne.sim.file;
 
 import dev.ariadne.sim.disk.FileTree.Opening;
+import dev.ariadne.sim.hook.PermissionChecks;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
@@ -62,6 +63,19 @@ record OpenMode(
     static boolean isDirect(OpenOption option) {
         return option.getClass().getName().equals("com.sun.nio.file.ExtendedOpenOption")
                 && option.toString().equals("DIRECT");
+    }
+
+    /** Checks with the process's security manager that a file may be opened in this mode. */
+    void checkPermissions(String path) {
+        if (readable) {
+            PermissionChecks.read(path);
+        }
+        if (writable) {
+            PermissionChecks.write(path);
+        }
+        if (deletes) {
+            PermissionChecks.delete(path);
+        }
     }
 
     /** Returns the flags for the disk, including the permissions that are needed. */

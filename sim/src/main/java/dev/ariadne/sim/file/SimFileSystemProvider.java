@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteStreams;
+import dev.ariadne.sim.hook.PermissionChecks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.LinkOption;
+import java.nio.file.LinkPermission;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.ProviderMismatchException;
@@ -124,8 +126,11 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     private SimFileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
-        SimFileChannel channel = files.open(text(path), OpenMode.of(options), Modes.of(Modes.FILE, attributes))
-                .simulatedChannel();
+        String name = text(path);
+        OpenMode mode = OpenMode.of(options);
+        int permissions = Modes.of(Modes.FILE, attributes);
+        mode.checkPermissions(path.toString());
+        SimFileChannel channel = files.open(name, mode, permissions).simulatedChannel();
         for (OpenOption option : options) {
             if (OpenMode.isDirect(option)) {
                 channel.useDirectIo();
@@ -161,6 +166,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void createLink(Path link, Path existing) throws IOException {
+        PermissionChecks.permission(new LinkPermission("hard"));
+        PermissionChecks.write(link.toString());
+        PermissionChecks.write(existing.toString());
         checkInside(link, existing);
         files.run(() -> files.tree().link(text(link), text(existing)));
     }
@@ -171,12 +179,15 @@ public final class SimFileSystemProvider extends FileSystemProvider {
             throw new UnsupportedOperationException(
                     "Initial file attributes not supported when creating symbolic link");
         }
+        PermissionChecks.permission(new LinkPermission("symbolic"));
+        PermissionChecks.write(link.toString());
         checkInside(link);
         files.run(() -> files.tree().symlink(text(link), target.toString()));
     }
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
+        PermissionChecks.readLink(link.toString());
         ExternalFile external = files.external(text(link), false);
         if (external != null) {
             return Path.of(external.readLink());
@@ -188,6 +199,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
+        PermissionChecks.write(path.toString());
         if (files.external(text(path)) != null && files.peekIsDirectory(text(path))) {
             throw new FileAlreadyExistsException(path.toString());
         }
@@ -200,6 +212,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
         Objects.requireNonNull(filter);
+        PermissionChecks.read(path.toString());
         List<String> names = files.list(text(path));
         return new NameStream(this, path, names.stream().map(path::resolve).toList(), filter);
     }
@@ -208,12 +221,15 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void delete(Path path) throws IOException {
+        PermissionChecks.delete(path.toString());
         checkInside(path);
         files.run(() -> files.tree().delete(text(path)));
     }
 
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
+        PermissionChecks.read(source.toString());
+        PermissionChecks.write(target.toString());
         checkInside(target);
         if (files.external(text(source)) != null) {
             copyIn(source, target, options);
@@ -238,6 +254,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
+        PermissionChecks.write(source.toString());
+        PermissionChecks.write(target.toString());
         checkInside(source, target);
         files.run(() -> moves.move(text(source), text(target), options));
     }
@@ -250,6 +268,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (path.getFileSystem() != other.getFileSystem()) {
             return false;
         }
+        PermissionChecks.read(path.toString());
+        PermissionChecks.read(other.toString());
         return files.attributes(text(path), true)
                 .fileKey()
                 .equals(files.attributes(text(other), true).fileKey());
@@ -257,12 +277,15 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     @Override
     public boolean isHidden(Path path) {
+        PermissionChecks.read(path.toString());
         Path name = path.getFileName();
         return name != null && name.toString().startsWith(".");
     }
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
+        PermissionChecks.runtime("getFileStoreAttributes");
+        PermissionChecks.read(path.toString());
         return new Store(files, files.attributes(text(path), true).volume());
     }
 
@@ -275,6 +298,15 @@ public final class SimFileSystemProvider extends FileSystemProvider {
                 case WRITE -> 2;
                 case EXECUTE -> 1;
             };
+        }
+        if (access == 0 || (access & 4) != 0) {
+            PermissionChecks.read(path.toString());
+        }
+        if ((access & 2) != 0) {
+            PermissionChecks.write(path.toString());
+        }
+        if ((access & 1) != 0) {
+            PermissionChecks.execute(path.toString());
         }
         if (!files.attributes(text(path), true).allows(access)) {
             throw new AccessDeniedException(path.toString());

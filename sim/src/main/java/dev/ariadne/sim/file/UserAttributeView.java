@@ -2,6 +2,7 @@ package dev.ariadne.sim.file;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.hook.PermissionChecks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
@@ -19,6 +20,8 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     }
 
     private Map<String, byte[]> all() throws IOException {
+        PermissionChecks.read(path);
+        PermissionChecks.runtime("accessUserDefinedAttributes");
         return files.external(path) != null
                 ? Map.of()
                 : files.call(() -> files.tree().userAttributes(path, follows));
@@ -59,7 +62,7 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     public int write(String name, ByteBuffer from) throws IOException {
         Objects.requireNonNull(name, "'name' is null");
         byte[] value = new byte[from.remaining()];
-        files.checkInside(path);
+        checkWritable();
         from.get(value);
         files.run(() -> files.tree().setUserAttribute(path, follows, name, value));
         return value.length;
@@ -68,8 +71,14 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     @Override
     public void delete(String name) throws IOException {
         Objects.requireNonNull(name, "'name' is null");
-        files.checkInside(path);
+        checkWritable();
         files.run(() -> files.tree().setUserAttribute(path, follows, name, null));
+    }
+
+    private void checkWritable() throws IOException {
+        PermissionChecks.write(path);
+        PermissionChecks.runtime("accessUserDefinedAttributes");
+        files.checkInside(path);
     }
 
     /** Returns the attributes that a comma-separated list names. */

@@ -1,11 +1,16 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.base.CharMatcher;
+import java.io.FilePermission;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.security.CodeSource;
+import java.security.PermissionCollection;
+import java.security.Permissions;
 import java.security.cert.Certificate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -59,6 +64,17 @@ final class CodeLocation {
 
     CodeSource codeSource() {
         return new CodeSource(url, (Certificate @Nullable []) null);
+    }
+
+    /** Returns the permissions that the JDK's application class loader grants to code from this location. */
+    PermissionCollection permissions() {
+        Permissions permissions = new Permissions();
+        permissions.add(new RuntimePermission("exitVM"));
+        if (url != null && url.getProtocol().equals("file")) {
+            String path = URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
+            permissions.add(new FilePermission(path.endsWith("/") ? path + "-" : path, "read"));
+        }
+        return permissions;
     }
 
     /** Returns an attribute from the manifest's section for a package, or else from its main section. */

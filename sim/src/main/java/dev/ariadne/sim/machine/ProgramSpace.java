@@ -147,7 +147,8 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         }
         definePackageOf(name, file.location());
         ProtectionDomain domain = domains.computeIfAbsent(
-                file.location(), location -> new ProtectionDomain(location.codeSource(), null, this, null));
+                file.location(),
+                location -> new ProtectionDomain(location.codeSource(), location.permissions(), this, null));
         fromClassPath.add(path);
         Class<?> type = defineClass(name, file.bytes(), 0, file.bytes().length, domain);
         HashHooks.settle(type);

@@ -21,6 +21,7 @@ final class JdkRules {
         NetRules.add(rules);
         FileRules.add(rules);
         ProcessRules.add(rules);
+        SecurityManagerRules.add(rules);
         return rules;
     }
 

@@ -34,14 +34,6 @@ final class ProcessRules {
         rules.answer("java/lang/ProcessHandle.current()Ljava/lang/ProcessHandle;", "ProcessHooks.current");
         rules.answer("java/lang/ProcessHandle.of(J)Ljava/util/Optional;", "ProcessHooks.of");
         rules.answer("java/lang/ProcessHandle.allProcesses()Ljava/util/stream/Stream;", "ProcessHooks.allProcesses");
-        rules.answer(
-                "java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V", "ProcessHooks.setSecurityManager");
-        if (Runtime.version().feature() < 24) { // later releases have no policies
-            String policy = "java/security/Policy";
-            rules.outside(policy + ".getPolicyNoCheck()L" + policy + ";");
-            rules.returns(policy + ".getPolicy()L" + policy + ";", "ProcessHooks.getPolicy");
-            rules.answer(policy + ".setPolicy(L" + policy + ";)V", "ProcessHooks.setPolicy");
-        }
         String signal = "jdk/internal/misc/Signal";
         String handler = "L" + signal + "$Handler;";
         rules.answer(signal + ".handle(L" + signal + ";" + handler + ")" + handler, "SignalHooks.handle");

@@ -31,9 +31,6 @@ final class StateRules {
         rules.answer("javax/net/ssl/SSLContext.setDefault(" + context + ")V", "SecurityHooks.setDefault");
         // So is the logger of security events, which machines therefore do not log.
         rules.answer("jdk/internal/event/EventHelper.isLoggingSecurity()Z", "SecurityHooks.logsEvents");
-        rules.answer(
-                "java/lang/System.setSecurityManager(Ljava/lang/SecurityManager;)V",
-                "SecurityHooks.setSecurityManager");
         // All processes share the standard levels, and only the first one would load their localized names.
         rules.outsideIf(
                 "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
@@ -125,6 +122,11 @@ final class StateRules {
         statics.supplied("java/security/Security.props");
         statics.fields(
                 "com/sun/crypto/provider/SunJCE.instance",
+                "java/lang/SecurityManager.packageAccess",
+                "java/lang/SecurityManager.packageAccessValid",
+                "java/lang/SecurityManager.packageDefinition",
+                "java/lang/SecurityManager.packageDefinitionValid",
+                "java/security/Policy.policyInfo",
                 "javax/crypto/JceSecurity.verificationResults",
                 "javax/crypto/JceSecurity.verifyingProviders",
                 "javax/crypto/JceSecurity.queue",

@@ -78,6 +78,11 @@ public final class NetHooks {
     }
 
     public static InetAddress getLocalHost() {
+        InetAddress local = localHost();
+        return PermissionChecks.mayResolve(local.getHostName()) ? local : getLoopbackAddress();
+    }
+
+    private static InetAddress localHost() {
         Guest guest = Descriptors.enter();
         try {
             return guest.net().localHost();
@@ -124,7 +129,8 @@ public final class NetHooks {
     }
 
     public static String getHostFromNameService(InetAddress address, boolean checks) {
-        return getHostFromNameService(address);
+        String name = getHostFromNameService(address);
+        return !checks || PermissionChecks.mayResolve(name) ? name : address.getHostAddress();
     }
 
     public static String getHostFromNameService(InetAddress address) {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.hook;
 
 import java.io.IOException;
-import java.security.Policy;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("DoNotCallSuggester") // the JDK calls them
 public final class ProcessHooks {
     private static final long MILLI = 1_000_000;
-    private static final String POLICY = "java/security/Policy.policyInfo";
 
     private ProcessHooks() {}
 
@@ -55,29 +53,6 @@ public final class ProcessHooks {
 
     public static void loadLibrary(Runtime runtime, Class<?> from, String name) {
         NativeLibraries.loadByName(guest(), from, name);
-    }
-
-    /** A security manager would apply to the whole JVM, including other machines and the simulator. */
-    @SuppressWarnings("removal")
-    public static void setSecurityManager(@Nullable SecurityManager manager) {
-        if (Runtime.version().feature() > 17) {
-            throw new UnsupportedOperationException("Setting a Security Manager is not supported");
-        }
-        if (manager != null) {
-            throw guest().refuse("java.lang.System.setSecurityManager", "Run the program without a security manager.");
-        }
-    }
-
-    /** Keeps a security policy in the process. It has no effect, because a process cannot have a security manager. */
-    @SuppressWarnings("removal")
-    public static void setPolicy(@Nullable Policy policy) {
-        guest().statics().put(POLICY, policy);
-    }
-
-    @SuppressWarnings("removal")
-    public static Policy getPolicy(Policy real) {
-        Guest guest = Guest.current();
-        return guest != null && guest.statics().get(POLICY) instanceof Policy own ? own : real;
     }
 
     /** Reads the real clock for the JDK's performance counters, so that they use no simulated time. */

@@ -27,20 +27,6 @@ public final class SecurityHooks {
         statics().put(KEY, Objects.requireNonNull(context));
     }
 
-    /** Keeps a process from installing a security manager, which would apply to the whole JVM. */
-    @SuppressWarnings("removal")
-    public static void setSecurityManager(@Nullable SecurityManager manager) {
-        Guest guest = Objects.requireNonNull(Guest.current());
-        int feature = Runtime.version().feature();
-        String setting = guest.properties().getProperty("java.security.manager", feature < 18 ? "allow" : "disallow");
-        if (feature >= 24 || setting.equals("disallow")) {
-            throw new UnsupportedOperationException("Setting a Security Manager is not supported");
-        }
-        if (manager != null) {
-            throw guest.refuse("System.setSecurityManager", "Run the program without a security manager.");
-        }
-    }
-
     public static boolean logsEvents() {
         return false;
     }
