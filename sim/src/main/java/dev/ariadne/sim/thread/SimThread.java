@@ -45,6 +45,9 @@ public final class SimThread extends Guest {
     /** How long many turns of a loop take, which a program may make to wait for something. */
     private static final long TURNS_NANOS = 1_000_000;
 
+    /** A thread that reads its interrupt status more often without yielding is spinning. */
+    private static final int MAX_INTERRUPT_POLLS = 1 << 22;
+
     final Threads threads;
     private final Thread thread;
     private final int number;
@@ -67,6 +70,9 @@ public final class SimThread extends Guest {
     private boolean isPermitted;
     private boolean isInterrupted;
     private boolean wakesOnInterrupt;
+
+    /** How often this thread has read its own interrupt status since it last yielded. */
+    private int interruptPolls;
 
     /** What made it ready to go on, for a trace that keeps a chronicle. */
     int cause;
@@ -272,6 +278,7 @@ public final class SimThread extends Guest {
 
     /** Gives way, and returns when it may go on. */
     private void pause() {
+        interruptPolls = 0;
         jdkMonitors.tell();
         boolean wasInside = inside;
         inside = true;
@@ -472,6 +479,10 @@ public final class SimThread extends Guest {
 
     @Override
     public boolean isInterrupted() {
+        // Loops in the JDK are not counted, and some of them spin on this method until another thread makes progress.
+        if (current() == this && ++interruptPolls > MAX_INTERRUPT_POLLS) {
+            turns();
+        }
         return isInterrupted;
     }
 
