@@ -33,6 +33,8 @@ final class ClassRules {
                 "ProgramLoaders.isSerial",
                 "ProgramLoaders.serialLock");
         rules.answerIf(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.isHook", "ProgramLoaders.hook");
+        // Shared classes are loaded once for all runs, so loading them must not take simulated time.
+        rules.outsideIf(loader + "loadClass(" + STRING + "Z)" + CLASS, "ProgramLoaders.isOfHost");
         String options =
                 "Z[Ljava/lang/invoke/MethodHandles$Lookup$ClassOption;)Ljava/lang/invoke/MethodHandles$Lookup;";
         rules.replaceFirstArgument(LOOKUP + "defineHiddenClass([B" + options, "ProgramLoaders.hiddenClass");

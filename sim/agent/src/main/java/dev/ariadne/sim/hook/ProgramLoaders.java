@@ -117,6 +117,21 @@ public final class ProgramLoaders {
         return loader instanceof ProgramLoader ? ClassLoader.getPlatformClassLoader() : real;
     }
 
+    /** Returns whether neither a loader nor any of its ancestors belongs to a program. */
+    public static boolean isOfHost(ClassLoader loader, String className, boolean resolves) {
+        Guest.beginOutside();
+        try {
+            for (ClassLoader each = loader; each != null; each = each.getParent()) {
+                if (registration(each) != null) {
+                    return false;
+                }
+            }
+            return true;
+        } finally {
+            Guest.endOutside();
+        }
+    }
+
     public static boolean isSerial(ClassLoader loader) {
         Registration registration = registration(loader);
         return registration != null && registration.isSerial;
