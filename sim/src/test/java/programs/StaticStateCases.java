@@ -105,12 +105,11 @@ public final class StaticStateCases {
         }
     }
 
-    /** @param arguments {@code settings}, {@code random}, {@code manager} or {@code services} */
+    /** @param arguments {@code settings}, {@code random} or {@code services} */
     public static void main(String[] arguments) throws Exception {
         switch (arguments[0]) {
             case "settings" -> settings();
             case "random" -> random();
-            case "manager" -> tell("manager", StaticStateCases::installSecurityManager);
             default -> services();
         }
         System.out.println("done");
@@ -163,12 +162,6 @@ public final class StaticStateCases {
         SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
         seeded.setSeed(1);
         tell("seeded", seeded::nextLong);
-    }
-
-    @SuppressWarnings("removal")
-    private static String installSecurityManager() {
-        System.setSecurityManager(new SecurityManager());
-        return "installed";
     }
 
     private static void random() {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.hook.PermissionChecks;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
@@ -25,6 +26,7 @@ final class Accounts extends UserPrincipalLookupService {
 
     @Override
     public GroupPrincipal lookupPrincipalByGroupName(String name) throws UserPrincipalNotFoundException {
+        PermissionChecks.runtime("lookupUserInformation");
         for (Account account : new Account[] {ROOT, USER}) {
             if (name.equals(account.getName) || name.equals(String.valueOf(account.id))) {
                 return account;

@@ -20,6 +20,9 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
     @Override
     public SimAttributes readAttributes() throws IOException {
         PermissionChecks.read(path);
+        if (!name.equals("basic")) {
+            PermissionChecks.runtime("accessUserInformation");
+        }
         return files.attributes(path, follows);
     }
 
@@ -35,6 +38,7 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
 
     @Override
     public void setPermissions(Set<PosixFilePermission> permissions) throws IOException {
+        PermissionChecks.runtime("accessUserInformation");
         change(stamps -> withMode(stamps, Modes.bits(permissions)));
     }
 
@@ -62,6 +66,7 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
             throw new ProviderMismatchException();
         }
         PermissionChecks.write(path);
+        PermissionChecks.runtime("accessUserInformation");
         if (!files.attributes(path, follows).owner().equals(owner) && !files.isRoot) {
             throw new FileSystemException(path, null, "Operation not permitted");
         }

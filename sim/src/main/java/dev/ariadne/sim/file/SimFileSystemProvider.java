@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteStreams;
 import dev.ariadne.sim.hook.PermissionChecks;
+import dev.ariadne.sim.hook.SecurityManagers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -230,6 +231,11 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         PermissionChecks.read(source.toString());
         PermissionChecks.write(target.toString());
+        if (List.of(options).contains(LinkOption.NOFOLLOW_LINKS)
+                && SecurityManagers.installed() != null
+                && files.attributes(text(source), false).isSymbolicLink()) {
+            PermissionChecks.permission(new LinkPermission("symbolic"));
+        }
         checkInside(target);
         if (files.external(text(source)) != null) {
             copyIn(source, target, options);
@@ -333,7 +339,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (Objects.requireNonNull(type) != BasicFileAttributes.class && type != PosixFileAttributes.class) {
             throw new UnsupportedOperationException(type + " not supported");
         }
-        return type.cast(view(path, "posix", options).readAttributes());
+        return type.cast(view(path, type == BasicFileAttributes.class ? "basic" : "posix", options)
+                .readAttributes());
     }
 
     @Override
@@ -341,7 +348,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (attributes.startsWith(USER)) {
             return userView(path, options).named(attributes.substring(USER.length()));
         }
-        return view(path, "posix", options).readAttributes().named(attributes);
+        return view(path, viewOf(attributes), options).readAttributes().named(attributes);
     }
 
     @Override
@@ -352,8 +359,13 @@ public final class SimFileSystemProvider extends FileSystemProvider {
                             attribute.substring(USER.length()),
                             value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : (ByteBuffer) value);
         } else {
-            view(path, "posix", options).set(attribute, value);
+            view(path, viewOf(attribute), options).set(attribute, value);
         }
+    }
+
+    private static String viewOf(String attribute) {
+        int colon = attribute.indexOf(':');
+        return colon < 0 ? "basic" : attribute.substring(0, colon);
     }
 
     private UserAttributeView userView(Path path, LinkOption... options) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.hook.SecurityManagers;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,6 +26,7 @@ interface Body {
     record Main(String className, List<String> arguments) implements Body {
         @Override
         public void run(ProgramSpace space) throws Throwable {
+            SecurityManagers.installFromProperty();
             // Unlike reflection, a method handle adds no frames to stack traces.
             MainMethod.find(className, space).invoke(arguments.toArray(String[]::new));
         }
@@ -67,6 +69,7 @@ interface Body {
 
         @Override
         public void run(ProgramSpace classes) throws Exception {
+            SecurityManagers.installFromProperty();
             task.run();
         }
 

@@ -69,17 +69,6 @@ class FreshProcessTest {
                 .contains("locale: de_CH", "filter: maxrefs=5");
     }
 
-    @Test
-    void a_process_cannot_install_a_security_manager() {
-        List<String> lines = new ArrayList<>();
-        Sim played = play("manager", Map.of(), lines);
-        if (Runtime.version().feature() < 18) {
-            assertThat(String.valueOf(played.violation())).contains("System.setSecurityManager");
-        } else {
-            assertThat(lines).anyMatch(line -> line.contains("UnsupportedOperationException"));
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"random", "services"})
     void a_seed_prints_the_same_in_its_first_and_second_run(String cases) {

@@ -191,6 +191,7 @@ final class StateRules {
                 "jdk/internal/net/http/ConnectionPool",
                 "jdk/internal/net/http/common/TimeSource",
                 "jdk/internal/net/http/common/Utils",
+                "sun/net/ResourceManager",
                 "sun/net/www/http/HttpClient",
                 "sun/net/www/http/KeepAliveCache",
                 "sun/net/www/http/KeepAliveStream",

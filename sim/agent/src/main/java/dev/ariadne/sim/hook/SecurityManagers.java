@@ -48,6 +48,26 @@ public final class SecurityManagers {
         guest.statics().put(KEY, manager);
     }
 
+    /** Installs the manager that the property {@code java.security.manager} names, as the JVM does before it calls {@code main}. */
+    public static void installFromProperty() throws ReflectiveOperationException {
+        Guest guest = Objects.requireNonNull(Guest.current());
+        String name = guest.properties().getProperty("java.security.manager", "disallow");
+        if (name.equals("disallow") || (name.equals("allow") && Runtime.version().feature() < 24)) {
+            return;
+        }
+        if (Runtime.version().feature() >= 24) {
+            throw guest.refuse(
+                    "java.security.manager=" + name, "Remove the property; JDK 24 and later have no security manager.");
+        }
+        install(
+                name.isEmpty() || name.equals("default")
+                        ? new SecurityManager()
+                        : Class.forName(name, true, guest.systemLoader())
+                                .asSubclass(SecurityManager.class)
+                                .getConstructor()
+                                .newInstance());
+    }
+
     /** Returns the manager of the current process, or null if there is none or the simulator is running. */
     public static @Nullable SecurityManager installed() {
         Guest guest = isUsed ? Guest.current() : null;

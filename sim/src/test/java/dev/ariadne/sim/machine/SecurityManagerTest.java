@@ -1,0 +1,61 @@
+package dev.ariadne.sim.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import programs.SecurityManagerCases;
+
+/** Checks that a security manager restricts the process that installs it, and nothing else. */
+class SecurityManagerTest {
+    private static final String UNRESTRICTED = "manager in a new thread: false";
+    private static final List<String> RESTRICTED = List.of(
+            "denied: home",
+            "denied: environment",
+            "denied: file",
+            "denied: path",
+            "denied: name",
+            "manager in a new thread: true");
+
+    @Test
+    @EnabledForJreRange(max = JRE.JAVA_23)
+    void a_manager_restricts_only_its_own_process() {
+        assertThat(run("install", "allow")).isEqualTo(RESTRICTED);
+        assertThat(run("keep", "allow")).containsExactly(UNRESTRICTED);
+        assertThat(System.getProperty("user.home")).isNotNull();
+    }
+
+    @Test
+    @EnabledForJreRange(max = JRE.JAVA_23)
+    void the_system_property_installs_a_manager_before_main() {
+        assertThat(run("keep", "default")).isEqualTo(RESTRICTED);
+    }
+
+    @Test
+    void the_system_property_can_disallow_managers() {
+        assertThat(run("install", "disallow")).containsExactly("unsupported", UNRESTRICTED);
+    }
+
+    private static List<String> run(String action, String property) {
+        List<String> lines = new ArrayList<>();
+        Sim played = Sim.play(
+                sim -> {
+                    Machine machine = sim.machine("box").onPrint(lines::add);
+                    machine.property("java.security.manager", property);
+                    machine.main(SecurityManagerCases.class.getName(), action);
+                    sim.runUntil(() -> !machine.isUp(), Duration.ofSeconds(30));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(played.violation()).as("%s", lines).isNull();
+        return lines;
+    }
+}
