@@ -18,13 +18,18 @@ final class Options {
     /** The size to which Linux grows the send buffer of a new local connection. */
     private static final int TCP_SEND_BUFFER = 1_313_280;
 
+    /** The size that Linux reports for the send buffer before a socket connects. */
+    private static final int UNCONNECTED_SEND_BUFFER = 8_192;
+
     private final boolean isTcp;
     private final TreeMap<String, Object> values = new TreeMap<>();
 
     Options(boolean isTcp) {
         this.isTcp = isTcp;
         values.put("SO_RCVBUF", isTcp ? TCP_RECEIVE_BUFFER : BUFFER_MAX / 2);
-        values.put("SO_SNDBUF", isTcp ? TCP_SEND_BUFFER : BUFFER_MAX / 2);
+        if (!isTcp) {
+            values.put("SO_SNDBUF", BUFFER_MAX / 2);
+        }
         values.put("SO_LINGER", -1);
         values.put("IP_MULTICAST_TTL", 1);
         values.put("IP_MULTICAST_LOOP", true);
@@ -39,11 +44,19 @@ final class Options {
         values.putAll(listener.values);
     }
 
+    /** Grows the send buffer of a new connection, unless the program has set its size. */
+    void connected() {
+        values.putIfAbsent("SO_SNDBUF", TCP_SEND_BUFFER);
+    }
+
     @Nullable
     Object get(SocketOption<?> option) {
         Object value = values.get(option.name());
         if (value != null) {
             return value;
+        }
+        if (option.name().equals("SO_SNDBUF")) {
+            return UNCONNECTED_SEND_BUFFER;
         }
         return option.type() == Boolean.class ? (Object) false : option.type() == Integer.class ? 0 : null;
     }
@@ -103,7 +116,7 @@ final class Options {
 
     /** Returns the options that the network stack applies. */
     SocketSettings settings() {
-        return new SocketSettings(
-                isOn("SO_REUSEADDR"), isOn("SO_REUSEPORT"), 2 * number("SO_SNDBUF"), 2 * number("SO_RCVBUF"));
+        int sendBuffer = values.containsKey("SO_SNDBUF") ? number("SO_SNDBUF") : TCP_SEND_BUFFER;
+        return new SocketSettings(isOn("SO_REUSEADDR"), isOn("SO_REUSEPORT"), 2 * sendBuffer, 2 * number("SO_RCVBUF"));
     }
 }

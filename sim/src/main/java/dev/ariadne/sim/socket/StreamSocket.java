@@ -69,6 +69,7 @@ final class StreamSocket extends InetSocket {
         connection = made;
         remote = to;
         made.onChange(this::changed);
+        options.connected();
         applyOptions(made);
     }
 
