@@ -5,6 +5,11 @@ final class ManagementRules {
     private ManagementRules() {}
 
     static void add(Rules rules) {
+        rules.answerIf(
+                "com/sun/jmx/mbeanserver/MXBeanLookup.mxbeanToObjectName(Ljava/lang/Object;)"
+                        + "Ljavax/management/ObjectName;",
+                "ManagementHooks.isPlatformBean",
+                "ManagementHooks.registeredName");
         // Every other getter of the factory calls one of these methods.
         String factory = "java/lang/management/ManagementFactory.getPlatform";
         rules.answer(

@@ -155,6 +155,15 @@ public final class ManagementHooks {
         }
     }
 
+    public static boolean isPlatformBean(Object lookup, @Nullable Object bean) {
+        return bean instanceof PlatformBean;
+    }
+
+    /** Resolves another MXBean's reference to a platform bean. The server knows only the {@link RegisteredBean}. */
+    public static Object registeredName(Object lookup, Object bean) {
+        return ((PlatformBean) bean).getObjectName();
+    }
+
     /** Records a change of a lock's owner, because the JVM finds the locks of a thread only by searching the real heap. */
     public static void setsOwner(AbstractOwnableSynchronizer lock, @Nullable Thread owner) {
         if (Guest.isHere()) {
