@@ -176,6 +176,19 @@ class LinuxFilesTest {
     }
 
     @SimTest(seeds = 1)
+    void a_directory_stream_follows_its_directory_through_a_rename(Sim sim) {
+        Machine machine = sim.machine("one");
+        machine.write("/data/a", "x");
+        run(sim, machine, () -> {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
+                Files.move(Path.of("/data"), Path.of("/moved"));
+                ((SecureDirectoryStream<Path>) entries).deleteFile(Path.of("a"));
+            }
+        });
+        assertThat(machine.list("/moved")).isEmpty();
+    }
+
+    @SimTest(seeds = 1)
     void closing_a_standard_stream_affects_only_the_process(Sim sim) {
         run(sim, sim.machine("one"), () -> {
             new FileInputStream(FileDescriptor.in).close();

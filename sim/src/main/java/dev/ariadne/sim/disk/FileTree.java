@@ -15,7 +15,9 @@ import java.nio.file.NotLinkException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -331,9 +333,40 @@ public final class FileTree {
         return peekNode(path) instanceof Folder folder ? List.copyOf(folder.visible.keySet()) : List.of();
     }
 
+    /**
+     * Follows a directory through renames, as an open file descriptor does. It takes no time.
+     *
+     * @return a function that returns the directory's new path, or nothing if the directory has not moved or no longer exists
+     */
+    public Supplier<Optional<String>> follow(String path) {
+        Node directory = peekNode(path, true);
+        return () -> directory != null && peekNode(path, true) != directory && peekNode("/") instanceof Folder root
+                ? pathOf(directory, root, "")
+                : Optional.empty();
+    }
+
+    private static Optional<String> pathOf(Node wanted, Folder folder, String path) {
+        if (folder == wanted) {
+            return Optional.of(path);
+        }
+        for (Map.Entry<String, Node> entry : folder.visible.entrySet()) {
+            if (entry.getValue() instanceof Folder child) {
+                Optional<String> found = pathOf(wanted, child, path + "/" + entry.getKey());
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private @Nullable Node peekNode(String path) {
+        return peekNode(path, false);
+    }
+
+    private @Nullable Node peekNode(String path, boolean follows) {
         try {
-            return find(path, false).node();
+            return find(path, follows).node();
         } catch (FileSystemException e) {
             return null;
         }

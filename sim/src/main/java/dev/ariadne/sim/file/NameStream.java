@@ -20,24 +20,30 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries that a directory had when it was opened, in order of their names. Relative operations use the path under which the directory
- * was opened, so they do not follow a directory that is moved.
- */
+/** The entries that a directory had when it was opened, in order of their names. Relative operations follow a directory that is moved. */
 final class NameStream implements SecureDirectoryStream<Path> {
     private final FileSystemProvider provider;
     private final Path directory;
+    private final Supplier<Optional<String>> movedTo;
     private final List<Path> all;
     private final Filter<? super Path> filter;
     private boolean isTaken;
     private boolean closed;
 
-    NameStream(FileSystemProvider provider, Path directory, List<Path> all, Filter<? super Path> filter) {
+    NameStream(
+            FileSystemProvider provider,
+            Path directory,
+            Supplier<Optional<String>> movedTo,
+            List<Path> all,
+            Filter<? super Path> filter) {
         this.provider = provider;
         this.directory = directory;
+        this.movedTo = movedTo;
         this.all = all;
         this.filter = filter;
     }
@@ -79,8 +85,12 @@ final class NameStream implements SecureDirectoryStream<Path> {
         closed = true;
     }
 
+    private Path location() {
+        return movedTo.get().map(Path::of).orElse(directory);
+    }
+
     private Path resolve(Path entry) {
-        Path path = directory.resolve(entry);
+        Path path = location().resolve(entry);
         if (closed) {
             throw new ClosedDirectoryStreamException();
         }
@@ -132,12 +142,12 @@ final class NameStream implements SecureDirectoryStream<Path> {
 
     @Override
     public <V extends FileAttributeView> @Nullable V getFileAttributeView(Class<V> type) {
-        return provider.getFileAttributeView(directory, type);
+        return provider.getFileAttributeView(location(), type);
     }
 
     @Override
     public <V extends FileAttributeView> @Nullable V getFileAttributeView(
             Path entry, Class<V> type, LinkOption... options) {
-        return provider.getFileAttributeView(directory.resolve(entry), type, options);
+        return provider.getFileAttributeView(location().resolve(entry), type, options);
     }
 }

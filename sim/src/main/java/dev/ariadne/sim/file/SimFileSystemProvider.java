@@ -215,7 +215,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         Objects.requireNonNull(filter);
         PermissionChecks.read(path.toString());
         List<String> names = files.list(text(path));
-        return new NameStream(this, path, names.stream().map(path::resolve).toList(), filter);
+        List<Path> entries = names.stream().map(path::resolve).toList();
+        return new NameStream(this, path, files.tree().follow(text(path)), entries, filter);
     }
 
     // Whatever has a name.
