@@ -102,6 +102,7 @@ final class JdkRules {
                 "jdk/internal/platform/SystemMetrics.instance()Ljdk/internal/platform/Metrics;",
                 "jdk/internal/loader/BuiltinClassLoader.loadClassOrNull(Ljava/lang/String;Z)Ljava/lang/Class;",
                 "jdk/internal/loader/BuiltinClassLoader.findResource(Ljava/lang/String;)Ljava/net/URL;",
+                "jdk/internal/loader/BuiltinClassLoader$1.hasNext()Z", // opens the class path's jars on first use
                 "jdk/internal/loader/BuiltinClassLoader.findResources(Ljava/lang/String;)Ljava/util/Enumeration;");
         rules.search("java/lang/System", "java/lang/Throwable", "java/lang/ThreadGroup");
         String trace = "java/lang/StackTraceElement.of(";

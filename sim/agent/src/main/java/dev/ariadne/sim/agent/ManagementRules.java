@@ -20,9 +20,6 @@ final class ManagementRules {
         rules.answer(factory + "MBeanServer()Ljavax/management/MBeanServer;", "ManagementHooks.server");
         rules.own("javax/management/MBeanServerFactory.mBeanServerList");
         rules.answer("javax/management/MBeanServerDelegate.getStamp()J", "ManagementHooks.serverStamp");
-        // JMX creates system loggers, whose search for providers opens the jars of the JVM's class path, once for all
-        // runs.
-        rules.outside("jdk/internal/loader/BuiltinClassLoader$1.hasNext()Z");
         rules.enter(
                 "java/util/concurrent/locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread(Ljava/lang/Thread;)V",
                 "ManagementHooks.setsOwner");

@@ -1,6 +1,6 @@
 /**
- * Instruments the JDK and the classes of programs, so that they ask {@link dev.ariadne.sim.hook} for threads, time and the rest of the
- * world. {@link dev.ariadne.sim.agent.Agent} puts itself into the running JVM; {@link dev.ariadne.sim.agent.ProgramClasses} rewrites what a
+ * Instruments the JDK and the classes of programs, so that they call {@link dev.ariadne.sim.hook} for threads, time and I/O. {@link
+ * dev.ariadne.sim.agent.Agent} installs itself in the running JVM, and {@link dev.ariadne.sim.agent.ProgramClasses} rewrites the classes that a
  * machine loads.
  */
 @NullMarked
