@@ -117,7 +117,10 @@ final class SimFile extends Node {
     void write(long start, long end, long offset, byte[] bytes) {
         long limit = Math.addExact(offset, bytes.length);
         long sizeAfter = Math.max(size, limit);
-        add(new Change.OfFile(start, end, offset, bytes.length, bytes, size, sizeAfter, limit == sizeAfter));
+        // Preallocation writes the same block many times, and one copy of it is enough.
+        byte[] previous = changes.isEmpty() ? null : changes.get(changes.size() - 1).bytes;
+        byte[] kept = previous != null && Arrays.equals(previous, bytes) ? previous : bytes;
+        add(new Change.OfFile(start, end, offset, bytes.length, kept, size, sizeAfter, limit == sizeAfter));
     }
 
     void truncate(long start, long end, long newSize) {

@@ -24,6 +24,9 @@ final class SparseBytes {
 
     private static final byte[] ZEROS = {};
 
+    /** Replaces every chunk that is filled with zeros, so that preallocated files need little memory. It is never changed. */
+    private static final byte[] FULL_OF_ZEROS = new byte[CHUNK];
+
     /** Pieces of up to {@link #CHUNK} bytes; what one lacks at its end is zero. */
     private byte[][] chunks = {};
 
@@ -102,6 +105,10 @@ final class SparseBytes {
             int length = (int) Math.min(to - at, CHUNK - inChunk);
             byte[] chunk = own(at >> CHUNK_BITS, inChunk + length);
             System.arraycopy(bytes, (int) (offset + at - from), chunk, inChunk, length);
+            if (inChunk + length == CHUNK && at < NEAR_BYTES && Arrays.equals(chunk, FULL_OF_ZEROS)) {
+                chunks[(int) (at >> CHUNK_BITS)] = FULL_OF_ZEROS;
+                shared[(int) (at >> CHUNK_BITS)] = true;
+            }
             at += length;
         }
     }
