@@ -39,9 +39,9 @@ class CallRewriter extends MethodVisitor {
     }
 
     /** Rewrites only the calls and field accesses of a class. */
-    static byte[] rewrite(ClassReader reader, Rules rules, Hierarchy hierarchy) {
+    static byte[] rewrite(ClassReader reader, Rules rules, Hierarchy hierarchy, boolean isLoaded) {
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(new CallsOnly(writer, rules, hierarchy, reader.getClassName()), 0);
+        reader.accept(new CallsOnly(StackSizes.of(writer, isLoaded), rules, hierarchy, reader.getClassName()), 0);
         return writer.toByteArray();
     }
 

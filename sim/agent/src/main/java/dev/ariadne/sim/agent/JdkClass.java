@@ -40,7 +40,7 @@ final class JdkClass extends ClassVisitor {
         ClassReader reader = new ClassReader(file);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
         boolean waits = rules.waitsOnMonitors(name) || References.toWaiting(reader);
-        ClassVisitor rewriter = new JdkClass(writer, rules, hierarchy, name, waits);
+        ClassVisitor rewriter = new JdkClass(StackSizes.of(writer, isLoaded), rules, hierarchy, name, waits);
         boolean staysAsItIs = isLoaded && Rules.givesNoWay(name);
         reader.accept(staysAsItIs ? rewriter : new SynchronizedMethods(rewriter, name, isLoaded), 0);
         return writer.toByteArray();

@@ -111,7 +111,7 @@ final class Transformer implements ClassFileTransformer {
         if (needsAll) {
             return JdkClass.rewrite(file, rules, hierarchy, type, isLoaded);
         }
-        return References.toCallsOf(reader, rules) ? CallRewriter.rewrite(reader, rules, hierarchy) : null;
+        return References.toCallsOf(reader, rules) ? CallRewriter.rewrite(reader, rules, hierarchy, isLoaded) : null;
     }
 
     private static boolean hasInitializer(byte[] file) {
