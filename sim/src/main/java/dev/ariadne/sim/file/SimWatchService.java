@@ -181,9 +181,11 @@ final class SimWatchService implements WatchService {
                     && events.get(previous).kind == kind
                     && context.equals(events.get(previous).context)) {
                 events.set(previous, events.get(previous).repeated());
+            } else if (events.size() >= EVENTS_MAX) {
+                events.clear(); // the JDK also discards the pending events
+                events.add(new Event<>(OVERFLOW, null, 1));
             } else {
-                events.add(
-                        events.size() >= EVENTS_MAX ? new Event<>(OVERFLOW, null, 1) : new Event<>(kind, context, 1));
+                events.add(new Event<>(kind, context, 1));
             }
             signal();
         }
