@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.ariadne.sim.harness.Sim;
@@ -186,6 +187,13 @@ class LinuxFilesTest {
             }
         });
         assertThat(machine.list("/moved")).isEmpty();
+    }
+
+    @SimTest(seeds = 1)
+    @SuppressWarnings("NullAway") // the null argument is under test
+    void renaming_to_null_throws_instead_of_crashing_the_jvm(Sim sim) {
+        run(sim, sim.machine("one"), () -> assertThatThrownBy(() -> new File("a").renameTo(null))
+                .isInstanceOf(NullPointerException.class));
     }
 
     @SimTest(seeds = 1)

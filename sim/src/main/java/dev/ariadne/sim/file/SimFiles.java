@@ -361,6 +361,7 @@ public final class SimFiles {
     public Path createTemporaryFile(Path directory, String prefix, String suffix) throws IOException {
         while (true) {
             Path path = directory.resolve(temporaryName(prefix, suffix));
+            OpenMode.NEW.checkPermissions(path.toString());
             try {
                 open(path.toString(), OpenMode.NEW, 0600).close();
                 return path;

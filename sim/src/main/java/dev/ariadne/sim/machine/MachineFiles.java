@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import com.google.common.base.CharMatcher;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
 import dev.ariadne.sim.file.OpenFile;
@@ -197,7 +198,7 @@ final class MachineFiles extends FileCalls {
         }
         String in = directory == null ? temporaryDirectory : directory.getPath();
         String start = new File(prefix).getName();
-        String end = suffix == null ? ".tmp" : suffix;
+        String end = suffix == null ? ".tmp" : CharMatcher.is('/').trimTrailingFrom(suffix);
         if (end.contains("/") || (in + start + end).indexOf(0) >= 0) {
             throw new IOException("Unable to create temporary file");
         }

@@ -68,7 +68,6 @@ final class SecurityManagerRules {
         check(rules, "delete", file, "delete()Z", "deleteOnExit()V");
         check(rules, "space", file, "getTotalSpace()J", "getFreeSpace()J", "getUsableSpace()J");
         check(rules, "resolve", file, "getAbsolutePath()" + STRING, "getCanonicalPath()" + STRING);
-        check(rules, "temporary", file, "createTempFile(" + STRING + STRING + "Ljava/io/File;)Ljava/io/File;");
         String path = "sun/nio/fs/UnixPath";
         String nio = "Ljava/nio/file/";
         check(rules, "resolve", path, ".toAbsolutePath()L" + path + ";");

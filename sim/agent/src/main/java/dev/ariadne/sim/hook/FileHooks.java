@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class FileHooks {
 
     /** Returns whether the machine answers for a file. The JDK rejects a path with a NUL character without calling the operating system. */
     public static boolean isOurs(File file) {
+        Objects.requireNonNull(file); // Unsafe would crash the JVM
         return Guest.isHere() && ((String) Guest.UNSAFE.getReference(file, PATH)).indexOf(0) < 0;
     }
 

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -57,7 +58,7 @@ public abstract class Guest {
 
     /** The guest behind a thread; null if it is not simulated. */
     public static @Nullable Guest of(Thread thread) {
-        return UNSAFE.getReference(thread, LOCK) instanceof Guest guest ? guest : null;
+        return UNSAFE.getReference(Objects.requireNonNull(thread), LOCK) instanceof Guest guest ? guest : null;
     }
 
     /** The guest whose code is running; null on other threads, and while the simulation's own code runs on its thread. */

@@ -196,14 +196,6 @@ public final class PermissionChecks {
         }
     }
 
-    /** The name is not generated yet, so this checks another name in the same directory. */
-    public static void temporary(String prefix, @Nullable String suffix, @Nullable File directory) {
-        if (isChecked()) {
-            File parent = directory == null ? FileHooks.files().temporaryDirectory().toFile() : directory;
-            write(new File(parent, prefix + "0" + (suffix == null ? ".tmp" : suffix)));
-        }
-    }
-
     // Host names.
 
     public static void lookUp(String host, @Nullable InetAddress first, boolean checks, boolean usesCache) {

@@ -9,6 +9,7 @@ import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
 import java.lang.reflect.Field;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Streams on files. Who has a number of the simulation in his descriptor is one of its. */
@@ -31,7 +32,7 @@ public final class StreamHooks {
 
     private static FileDescriptor descriptor(Object stream) {
         long offset = stream instanceof FileInputStream ? INPUT : stream instanceof FileOutputStream ? OUTPUT : RANDOM;
-        return (FileDescriptor) Guest.UNSAFE.getReference(stream, offset);
+        return (FileDescriptor) Guest.UNSAFE.getReference(Objects.requireNonNull(stream), offset);
     }
 
     /** What is open behind a stream; null if the stream is real, or its descriptor is. */
