@@ -191,7 +191,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.raft.host..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.sim\\.hook\\.FirstValues.*") // the loggers are those of machines
+            .haveNameNotMatching("dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|RuntimeBeans\\$Logging)") // the loggers are those of machines
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.slf4j..", "io.prometheus..", "java.util.logging..");
@@ -240,15 +240,15 @@ class ArchitectureTest {
 
     @ArchTest
     static void simulated_code_touches_neither_clock_nor_chance_nor_threads(JavaClasses all) {
-        noSimulated()
+        noSimulatedExceptBlockingFiles()
                 .callMethodWhere(target(nameMatching("currentTimeMillis|nanoTime|identityHashCode|getenv"))
                         .and(target(owner(describe("System", (JavaClass c) -> c.isEquivalentTo(System.class))))))
                 .check(all);
-        noSimulated()
+        noSimulatedExceptBlockingFiles()
                 .dependOnClassesThat()
                 .belongToAnyOf(Random.class, ThreadLocalRandom.class, UUID.class, Thread.class)
                 .check(all);
-        noSimulated()
+        noSimulatedExceptBlockingFiles()
                 .dependOnClassesThat(resideInAnyPackage("java.time..", "java.util.concurrent..", "java.security..")
                         .and(describe("is no mere length of time", (JavaClass c) -> !c.isEquivalentTo(Duration.class))))
                 .check(all);
@@ -299,6 +299,16 @@ class ArchitectureTest {
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));
+    }
+
+    /** These classes implement the JDK's interruptible and asynchronous file APIs. On a machine, their threads and clock are simulated. */
+    private static ClassesShould noSimulatedExceptBlockingFiles() {
+        return noClasses()
+                .that(simulated())
+                .and()
+                .haveNameNotMatching("dev\\.ariadne\\.sim\\.file\\.(ProcessServices|SimWatchService|SimFileChannel"
+                        + "|SimAsynchronousFileChannel|SimFileSystemProvider)(\\$.*)?")
+                .should();
     }
 
     private static ClassesShould noSimulated() {

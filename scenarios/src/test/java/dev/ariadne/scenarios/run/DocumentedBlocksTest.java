@@ -80,6 +80,8 @@ class DocumentedBlocksTest {
                     install.md | gradle test | by hand
                     install.md | mvn package | .ci/archive
                     install.md | tar xzf | .ci/archive
+                    junit.md | @OnMachine | not run
+                    junit.md | warning | example
                     machines.md | mvn test | .ci/template
                     machines.md |  | TemplateTest
                     operations.md | ./ariadne node --config | OperationsPageTest

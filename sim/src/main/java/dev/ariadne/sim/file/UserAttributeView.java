@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import com.google.common.collect.ImmutableMap;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.hook.PermissionChecks;
@@ -23,7 +24,7 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
         PermissionChecks.read(path);
         PermissionChecks.runtime("accessUserDefinedAttributes");
         return files.external(path) != null
-                ? Map.of()
+                ? ImmutableMap.of()
                 : files.call(() -> files.tree().userAttributes(path, follows));
     }
 
