@@ -11,8 +11,20 @@ final class Accounts extends UserPrincipalLookupService {
     static final Account ROOT = new Account("root", 0);
     static final Account USER = new Account("ariadne", 1000);
 
-    /** A user, and the group with the same name and number. */
-    record Account(String getName, int id) implements GroupPrincipal {
+    /** The group that has the same name and number as a user. */
+    record Group(Account user) implements GroupPrincipal {
+        @Override
+        public String getName() {
+            return user.getName;
+        }
+
+        @Override
+        public String toString() {
+            return getName();
+        }
+    }
+
+    record Account(String getName, int id) implements UserPrincipal {
         @Override
         public String toString() {
             return getName;
@@ -21,11 +33,15 @@ final class Accounts extends UserPrincipalLookupService {
 
     @Override
     public UserPrincipal lookupPrincipalByName(String name) throws UserPrincipalNotFoundException {
-        return lookupPrincipalByGroupName(name);
+        return find(name);
     }
 
     @Override
     public GroupPrincipal lookupPrincipalByGroupName(String name) throws UserPrincipalNotFoundException {
+        return new Group(find(name));
+    }
+
+    private static Account find(String name) throws UserPrincipalNotFoundException {
         PermissionChecks.runtime("lookupUserInformation");
         for (Account account : new Account[] {ROOT, USER}) {
             if (name.equals(account.getName) || name.equals(String.valueOf(account.id))) {

@@ -5,6 +5,8 @@ import dev.ariadne.sim.hook.PermissionChecks;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.ProviderMismatchException;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -55,6 +57,27 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
         });
     }
 
+    /** Returns a view that has only the basic attributes. */
+    BasicFileAttributeView basic() {
+        return new BasicFileAttributeView() {
+            @Override
+            public String name() {
+                return "basic";
+            }
+
+            @Override
+            public BasicFileAttributes readAttributes() throws IOException {
+                return new BasicAttributes(AttributeView.this.readAttributes());
+            }
+
+            @Override
+            public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created)
+                    throws IOException {
+                AttributeView.this.setTimes(modified, accessed, created);
+            }
+        };
+    }
+
     @Override
     public UserPrincipal getOwner() throws IOException {
         return readAttributes().owner();
@@ -74,7 +97,10 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
 
     @Override
     public void setGroup(GroupPrincipal group) throws IOException {
-        setOwner(group);
+        if (!(Objects.requireNonNull(group) instanceof Accounts.Group known)) {
+            throw new ProviderMismatchException();
+        }
+        setOwner(known.user());
     }
 
     /** Sets an attribute by name, such as {@code posix:permissions}. */

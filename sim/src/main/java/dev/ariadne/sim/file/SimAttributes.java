@@ -91,7 +91,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     @Override
     public GroupPrincipal group() {
-        return owner();
+        return new Accounts.Group(owner());
     }
 
     @Override

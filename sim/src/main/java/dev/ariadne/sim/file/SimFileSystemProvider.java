@@ -46,6 +46,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,13 +157,28 @@ public final class SimFileSystemProvider extends FileSystemProvider {
 
     private ExecutorService defaultExecutor() {
         if (defaultExecutor == null) {
-            defaultExecutor = Executors.newCachedThreadPool(task -> {
+            defaultExecutor = Executors.newCachedThreadPool(defaultThreadFactory());
+        }
+        return defaultExecutor;
+    }
+
+    private static ThreadFactory defaultThreadFactory() {
+        String name = System.getProperty("java.nio.channels.DefaultThreadPool.threadFactory");
+        if (name == null) {
+            return task -> {
                 Thread thread = new Thread(task);
                 thread.setDaemon(true);
                 return thread;
-            });
+            };
         }
-        return defaultExecutor;
+        try {
+            return Class.forName(name, true, ClassLoader.getSystemClassLoader())
+                    .asSubclass(ThreadFactory.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Cannot create the thread factory " + name, e);
+        }
     }
 
     @Override
@@ -328,9 +344,10 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (Objects.requireNonNull(type) == UserDefinedFileAttributeView.class) {
             return type.cast(userView(path, options));
         }
-        String name = type == BasicFileAttributeView.class
-                ? "basic"
-                : type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
+        if (type == BasicFileAttributeView.class) {
+            return type.cast(view(path, "basic", options).basic());
+        }
+        String name = type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
         return name.isEmpty() ? null : type.cast(view(path, name, options));
     }
 
@@ -340,8 +357,10 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (Objects.requireNonNull(type) != BasicFileAttributes.class && type != PosixFileAttributes.class) {
             throw new UnsupportedOperationException(type + " not supported");
         }
-        return type.cast(view(path, type == BasicFileAttributes.class ? "basic" : "posix", options)
-                .readAttributes());
+        return type.cast(
+                type == BasicFileAttributes.class
+                        ? view(path, "basic", options).basic().readAttributes()
+                        : view(path, "posix", options).readAttributes());
     }
 
     @Override
