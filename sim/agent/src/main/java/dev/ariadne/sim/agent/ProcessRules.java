@@ -44,8 +44,6 @@ final class ProcessRules {
         String classAndName = "(Ljava/lang/Class;Ljava/lang/String;";
         rules.answer("java/lang/Runtime.load0" + classAndName + ")V", "ProcessHooks.load");
         rules.answer("java/lang/Runtime.loadLibrary0" + classAndName + ")V", "ProcessHooks.loadLibrary");
-        // Class loading times itself, and happens only in the first process that needs a class.
-        rules.callWithin("java/lang/ClassLoader", "java/lang/System.nanoTime()J", "ProcessHooks.realNanoTime");
         // The JVM binds a native method once, for whichever process calls it first.
         rules.outside(
                 "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/String;)J",

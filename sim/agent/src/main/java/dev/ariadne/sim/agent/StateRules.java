@@ -35,8 +35,9 @@ final class StateRules {
         rules.outsideIf(
                 "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
                 "StaticHooks.isStandardLevel");
-        // The JVM calls a long-lived loader only once for each class, so timing that call must not take simulated time.
-        for (String type : List.of("java/lang/ClassLoader", "jdk/internal/perf/PerfCounter")) {
+        // These classes time work that a warm JVM skips, so their performance counters must not take simulated time.
+        for (String type : List.of(
+                "java/lang/ClassLoader", "java/util/zip/ZipFile", "jdk/internal/perf/PerfCounter")) {
             rules.callWithin(type, "java/lang/System.nanoTime()J", "StaticHooks.realNanoTime");
         }
         // The JDK records some properties when it starts, so a process must record them before it can change them.

@@ -55,11 +55,6 @@ public final class ProcessHooks {
         NativeLibraries.loadByName(guest(), from, name);
     }
 
-    /** Reads the real clock for the JDK's performance counters, so that they use no simulated time. */
-    public static long realNanoTime() {
-        return System.nanoTime();
-    }
-
     public static ProcessHandle current() {
         return new CurrentProcess(guest());
     }
