@@ -45,6 +45,12 @@ public final class SimThread extends Guest {
     /** How long many turns of a loop take, which a program may make to wait for something. */
     private static final long TURNS_NANOS = 1_000_000;
 
+    /** A thread that spends more slices reading the clock without blocking, about 10 ms, is waiting for time to pass. */
+    private static final int CLOCK_SPINS_MAX = 250;
+
+    /** The duration of each further slice of such a thread. It bounds the real time that a busy wait costs. */
+    private static final long CLOCK_SPIN_NANOS = 1_000_000;
+
     /** A thread that reads its interrupt status more often without yielding is spinning. */
     private static final int MAX_INTERRUPT_POLLS = 1 << 22;
 
@@ -73,6 +79,9 @@ public final class SimThread extends Guest {
 
     /** How often this thread has read its own interrupt status since it last yielded. */
     private int interruptPolls;
+
+    /** The number of slices that the thread has spent reading the clock since it last blocked. */
+    private int clockSpins;
 
     /** What made it ready to go on, for a trace that keeps a chronicle. */
     int cause;
@@ -112,7 +121,7 @@ public final class SimThread extends Guest {
     /** Set when it ran on without giving way, and whoever drives the world has stopped waiting for it. */
     private volatile boolean isLost;
 
-    /** Whether it gives way only because a loop has turned so often. */
+    /** Whether the thread is waiting only because its own computation takes time. */
     private boolean isTurning;
 
     private final List<SimThread> joiners = new ArrayList<>();
@@ -321,6 +330,9 @@ public final class SimThread extends Guest {
      */
     void waitFor(long nanos, boolean isInterruptible) {
         checkAlive();
+        if (!isTurning) {
+            clockSpins = 0;
+        }
         state = State.WAITING;
         wakesOnInterrupt = isInterruptible;
         timedOut = false;
@@ -403,9 +415,23 @@ public final class SimThread extends Guest {
 
     @Override
     public void turns() {
+        computeFor(TURNS_NANOS);
+    }
+
+    /** Ends a slice in which the thread has read the clock very often. */
+    void spinsOnClock() {
+        if (clockSpins < CLOCK_SPINS_MAX) {
+            clockSpins++;
+            yieldNow();
+        } else {
+            computeFor(CLOCK_SPIN_NANOS);
+        }
+    }
+
+    private void computeFor(long nanos) {
         isTurning = true;
-        useProcessor(TURNS_NANOS);
-        waitFor(TURNS_NANOS, false);
+        useProcessor(nanos);
+        waitFor(nanos, false);
         isTurning = false;
     }
 

@@ -205,7 +205,7 @@ public final class Threads {
     long nanoTime(SimThread thread) {
         thread.useProcessor(READING_NANOS);
         if (++readings > READINGS_MAX) {
-            thread.yieldNow();
+            thread.spinsOnClock();
         }
         lastReading = Math.max(lastReading + 1, host.now() + readings * READING_NANOS);
         return lastReading;
