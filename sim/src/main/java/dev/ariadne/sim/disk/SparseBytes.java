@@ -62,7 +62,7 @@ final class SparseBytes {
         SparseBytes copy = new SparseBytes();
         copy.chunks = chunks.clone();
         copy.shared = shared.clone();
-        far.forEach((index, chunk) -> copy.far.put(index, chunk.clone()));
+        far.forEach((index, chunk) -> copy.far.put(index, chunk == FULL_OF_ZEROS ? chunk : chunk.clone()));
         return copy;
     }
 
@@ -105,11 +105,19 @@ final class SparseBytes {
             int length = (int) Math.min(to - at, CHUNK - inChunk);
             byte[] chunk = own(at >> CHUNK_BITS, inChunk + length);
             System.arraycopy(bytes, (int) (offset + at - from), chunk, inChunk, length);
-            if (inChunk + length == CHUNK && at < NEAR_BYTES && Arrays.equals(chunk, FULL_OF_ZEROS)) {
-                chunks[(int) (at >> CHUNK_BITS)] = FULL_OF_ZEROS;
-                shared[(int) (at >> CHUNK_BITS)] = true;
+            if (inChunk + length == CHUNK && Arrays.equals(chunk, FULL_OF_ZEROS)) {
+                shareZeros(at >> CHUNK_BITS);
             }
             at += length;
+        }
+    }
+
+    private void shareZeros(long index) {
+        if (index < NEAR_CHUNKS) {
+            chunks[(int) index] = FULL_OF_ZEROS;
+            shared[(int) index] = true;
+        } else {
+            far.put(index, FULL_OF_ZEROS);
         }
     }
 
@@ -165,6 +173,7 @@ final class SparseBytes {
     /** A chunk that may be changed, of a length at least. */
     private byte[] own(long number, int length) {
         if (number >= NEAR_CHUNKS) {
+            far.remove(number, FULL_OF_ZEROS);
             return far.computeIfAbsent(number, any -> new byte[CHUNK]);
         }
         int index = (int) number;
