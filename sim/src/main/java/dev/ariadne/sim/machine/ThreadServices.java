@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.agent.SegmentHookClass;
 import dev.ariadne.sim.file.IoCall;
 import dev.ariadne.sim.file.ProcessServices;
 import dev.ariadne.sim.hook.Guest;
@@ -11,10 +10,6 @@ import java.nio.MappedByteBuffer;
 
 /** The services that the files of a process get from its simulated threads. */
 final class ThreadServices implements ProcessServices {
-    static {
-        SegmentHookClass.define();
-    }
-
     private final ThreadedHost host;
 
     ThreadServices(ThreadedHost host) {

@@ -153,7 +153,7 @@ final class FileRules {
         rules.answer(
                 "java/nio/channels/FileChannel.map(Ljava/nio/channels/FileChannel$MapMode;JJLjava/lang/foreign/Arena;)"
                         + "Ljava/lang/foreign/MemorySegment;",
-                SegmentHookClass.HOOK);
+                "MappingHooks.mapSegment");
     }
 
     /** The methods of the default file system that would reach the operating system without asking its provider. */
