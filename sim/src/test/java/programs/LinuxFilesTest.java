@@ -192,8 +192,10 @@ class LinuxFilesTest {
     @SimTest(seeds = 1)
     @SuppressWarnings("NullAway") // the null argument is under test
     void renaming_to_null_throws_instead_of_crashing_the_jvm(Sim sim) {
-        run(sim, sim.machine("one"), () -> assertThatThrownBy(() -> new File("a").renameTo(null))
-                .isInstanceOf(NullPointerException.class));
+        run(
+                sim,
+                sim.machine("one"),
+                () -> assertThatThrownBy(() -> new File("a").renameTo(null)).isInstanceOf(NullPointerException.class));
     }
 
     @SimTest(seeds = 1)

@@ -191,7 +191,9 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.raft.host..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|RuntimeBeans\\$Logging)") // the loggers are those of machines
+            .haveNameNotMatching(
+                    "dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|RuntimeBeans\\$Logging)") // the loggers are those of
+            // machines
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.slf4j..", "io.prometheus..", "java.util.logging..");

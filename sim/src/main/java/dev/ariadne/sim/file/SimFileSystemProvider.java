@@ -347,7 +347,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (type == BasicFileAttributeView.class) {
             return type.cast(view(path, "basic", options).basic());
         }
-        String name = type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
+        String name =
+                type == PosixFileAttributeView.class ? "posix" : type == FileOwnerAttributeView.class ? "owner" : "";
         return name.isEmpty() ? null : type.cast(view(path, name, options));
     }
 

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.file;
 
-import com.google.common.collect.ImmutableMap;
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.hook.PermissionChecks;
 import java.io.IOException;
 import java.nio.ByteBuffer;

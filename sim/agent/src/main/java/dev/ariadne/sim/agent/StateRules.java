@@ -36,8 +36,7 @@ final class StateRules {
                 "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
                 "StaticHooks.isStandardLevel");
         // These classes time work that a warm JVM skips, so their performance counters must not take simulated time.
-        for (String type : List.of(
-                "java/lang/ClassLoader", "java/util/zip/ZipFile", "jdk/internal/perf/PerfCounter")) {
+        for (String type : List.of("java/lang/ClassLoader", "java/util/zip/ZipFile", "jdk/internal/perf/PerfCounter")) {
             rules.callWithin(type, "java/lang/System.nanoTime()J", "StaticHooks.realNanoTime");
         }
         // The JDK records some properties when it starts, so a process must record them before it can change them.

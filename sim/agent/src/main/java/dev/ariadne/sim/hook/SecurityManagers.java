@@ -52,7 +52,8 @@ public final class SecurityManagers {
     public static void installFromProperty() throws ReflectiveOperationException {
         Guest guest = Objects.requireNonNull(Guest.current());
         String name = guest.properties().getProperty("java.security.manager", "disallow");
-        if (name.equals("disallow") || (name.equals("allow") && Runtime.version().feature() < 24)) {
+        if (name.equals("disallow")
+                || (name.equals("allow") && Runtime.version().feature() < 24)) {
             return;
         }
         if (Runtime.version().feature() >= 24) {
