@@ -32,6 +32,7 @@ public final class Mishaps {
                     Cases.tell("result", future::get);
                 }
             }
+            case "wrapped" -> CompletableFuture.runAsync(Mishaps::violate).join();
             case "exception" -> new Thread(() -> Integer.parseInt("x"), "parser").start();
             case "storage" -> System.loadLibrary("rocksdbjni");
             case "library" ->

@@ -24,6 +24,9 @@ final class Failures {
     /** Failed assertions that futures have stored and that the program has not retrieved. */
     private final List<Captured> captured = new ArrayList<>();
 
+    /** Places of the assertions that the program has retrieved and wrapped in an uncaught exception. */
+    private final List<String> warnedPlaces = new ArrayList<>();
+
     private record Captured(String thread, Throwable assertion) {}
 
     Failures(ThreadedHost host, String machine) {
@@ -77,9 +80,18 @@ final class Failures {
         }
     }
 
+    /** Notes that a warning shows an exception. If it wraps an assertion, the warning also covers other tasks that fail there. */
+    void reportedAsWarning(Throwable thrown) {
+        Throwable assertion = assertion(thrown);
+        if (assertion != null) {
+            warnedPlaces.add(Stacks.place(assertion));
+        }
+    }
+
     /** Returns a failure that the run has not seen yet, or null. */
     @Nullable
     MachineFailure unreported() {
+        captured.removeIf(other -> warnedPlaces.contains(Stacks.place(other.assertion)));
         if (pending != null || captured.isEmpty()) {
             return pending;
         }

@@ -248,10 +248,11 @@ final class MachineProcess implements Booted, ThreadOwner {
             failures.cannotLaunch(thrown);
             return false;
         }
-        if (body.mustSucceed() || Failures.assertion(thrown) != null) {
+        if (body.mustSucceed() || thrown instanceof AssertionError) {
             failures.uncaught(thread, thrown);
             return false;
         }
+        failures.reportedAsWarning(thrown);
         if (thread == main) {
             status = 1;
         }

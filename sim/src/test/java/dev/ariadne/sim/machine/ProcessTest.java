@@ -32,6 +32,13 @@ class ProcessTest {
     }
 
     @Test
+    void an_uncaught_exception_that_wraps_a_retrieved_assertion_error_is_a_warning() {
+        Sim sim = run(MISHAPS, "wrapped");
+        assertThat(sim.violation()).isNull();
+        assertThat(sim.warnings()).singleElement().asString().contains("AssertionError: invariant");
+    }
+
+    @Test
     void an_assertion_error_that_the_program_retrieves_is_left_to_the_program() {
         assertThat(run(MISHAPS, "retrieved").violation()).isNull();
         assertThat(printed).hasSize(3).allMatch(line -> line.contains("ExecutionException"));
