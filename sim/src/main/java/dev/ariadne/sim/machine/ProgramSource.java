@@ -27,10 +27,13 @@ final class ProgramSource {
     private final ClassLoader parent;
     private final String classPath;
     private final ProgramClasses classes;
-    private final Map<String, Optional<ClassFile>> files = new ConcurrentHashMap<>();
-    private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ClassFile>> files;
+    private final Map<String, CodeLocation> locations;
     private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
     private final ArrayDeque<ProgramSpace> idle = new ArrayDeque<>();
+
+    /** The same program, rewritten for tests. */
+    private final ProgramSource forTests;
 
     /**
      * @param parent finds the class files and resources
@@ -38,9 +41,21 @@ final class ProgramSource {
      */
     ProgramSource(ClassLoader parent, boolean interleavesFields) {
         this.parent = parent;
+        files = new ConcurrentHashMap<>();
+        locations = new ConcurrentHashMap<>();
         ClassPath.addEntriesOf(parent);
         classPath = ClassPath.property(parent);
         classes = new ProgramClasses(this::bytes, type -> !SharedClasses.contains(type), interleavesFields);
+        forTests = new ProgramSource(this);
+    }
+
+    private ProgramSource(ProgramSource plain) {
+        parent = plain.parent;
+        files = plain.files;
+        locations = plain.locations;
+        classPath = plain.classPath;
+        classes = plain.classes.forSeveralProcesses();
+        forTests = this;
     }
 
     /** Whether machines use the test's own copy of a class, as they do for the JDK. */
@@ -72,7 +87,7 @@ final class ProgramSource {
 
     /** Returns classes for one run of a test, and for the processes that run its code. */
     ProgramSpace takeForTest() {
-        ProgramSpace space = take();
+        ProgramSpace space = forTests.take();
         space.separateProcesses();
         return space;
     }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -19,21 +21,27 @@ final class InitializationChecks extends MethodVisitor {
     private final Hierarchy hierarchy;
     private final boolean checksOnEntry;
     private final boolean checksOwnFields;
+    private final boolean hasFrames;
 
     /** Labels at the current position, and their replacements where a check was inserted between a label and its {@code new} instruction. */
     private final List<Label> here = new ArrayList<>();
 
     private final Map<Object, Object> moved = new HashMap<>();
 
+    /** The class that was checked last, if no call or jump target has followed. No other thread can have run since then. */
+    private @Nullable String checked;
+
     /** @param isLean whether the method is close to the JVM's size limit, so that redundant checks must be left out */
-    InitializationChecks(MethodVisitor next, ProgramClass.Context context, int access, String method, boolean isLean) {
+    InitializationChecks(
+            MethodVisitor next, ProgramClass.Context context, int access, String method, boolean isLean, int version) {
         super(Opcodes.ASM9, next);
         this.context = context;
         hierarchy = context.hierarchy();
+        hasFrames = version >= Opcodes.V1_7;
         boolean hasCheck = context.shape().hasCheck && !method.equals("<clinit>") && !isCoverage(method);
         checksOnEntry = hasCheck && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
         // After a thread switch, the fields can hold the values of another process.
-        checksOwnFields = hasCheck && !isLean;
+        checksOwnFields = hasCheck && context.swapsStatics() && !isLean;
     }
 
     /** Whether JaCoCo added a member. Its probes belong to the JVM, not to a process. */
@@ -50,7 +58,10 @@ final class InitializationChecks extends MethodVisitor {
     }
 
     private void check(String type) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, type, ClassShape.CHECK, "()V", false);
+        if (!type.equals(checked)) {
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, type, ClassShape.CHECK, "()V", false);
+            checked = type;
+        }
     }
 
     private boolean isOtherProgramClass(String type) {
@@ -67,10 +78,14 @@ final class InitializationChecks extends MethodVisitor {
     public void visitLabel(Label label) {
         super.visitLabel(label);
         here.add(label);
+        if (!hasFrames) {
+            checked = null; // any label can be a jump target
+        }
     }
 
     @Override
     public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
+        checked = null;
         super.visitFrame(type, localCount, move(locals), stackCount, move(stack));
     }
 
@@ -113,6 +128,13 @@ final class InitializationChecks extends MethodVisitor {
             }
         }
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+        checked = null;
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+        checked = null;
     }
 
     @Override
@@ -145,6 +167,7 @@ final class InitializationChecks extends MethodVisitor {
     }
 
     private void checkAtRunTime(String type, String field) {
+        checked = null;
         super.visitLdcInsn(Type.getObjectType(type));
         super.visitLdcInsn(field);
         super.visitMethodInsn(

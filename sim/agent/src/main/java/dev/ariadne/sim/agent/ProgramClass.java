@@ -32,6 +32,7 @@ final class ProgramClass extends ClassVisitor {
      * The input for rewriting one class, and the results other than its class file.
      *
      * @param interleavesFields whether every field access is a scheduling point
+     * @param swapsStatics whether several processes use the class at once, each with its own static fields
      * @param leanMethods methods that exceed the JVM's size limit unless optional code is left out
      * @param retainingBootstraps collects the bootstrap methods whose results could keep objects from an earlier process
      */
@@ -41,6 +42,7 @@ final class ProgramClass extends ClassVisitor {
             String name,
             ClassShape shape,
             boolean interleavesFields,
+            boolean swapsStatics,
             Set<String> leanMethods,
             Set<String> retainingBootstraps) {}
 
@@ -65,12 +67,24 @@ final class ProgramClass extends ClassVisitor {
     }
 
     static RewrittenClass rewrite(
-            ClassReader reader, Rules rules, Hierarchy hierarchy, boolean isReusable, boolean interleavesFields) {
+            ClassReader reader,
+            Rules rules,
+            Hierarchy hierarchy,
+            boolean isReusable,
+            boolean interleavesFields,
+            boolean swapsStatics) {
         ClassShape shape = new ClassShape();
         shape.isReusable = isReusable;
         shape.hasCheck = isReusable && hierarchy.isInitialized(reader.getClassName());
         Context context = new Context(
-                rules, hierarchy, reader.getClassName(), shape, interleavesFields, new HashSet<>(), new HashSet<>());
+                rules,
+                hierarchy,
+                reader.getClassName(),
+                shape,
+                interleavesFields,
+                swapsStatics,
+                new HashSet<>(),
+                new HashSet<>());
         while (true) {
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
             reader.accept(new ProgramClass(writer, context, Loops.locals(reader)), ClassReader.EXPAND_FRAMES);
@@ -211,8 +225,8 @@ final class ProgramClass extends ClassVisitor {
         MethodVisitor body = begin(ClassShape.CHECK);
         Label ready = new Label();
         body.visitFieldInsn(Opcodes.GETSTATIC, name, ClassShape.STATE, "Ljava/lang/Object;");
-        hook(body, "InitHooks.isReady", "(Ljava/lang/Object;)Z");
-        body.visitJumpInsn(Opcodes.IFNE, ready);
+        body.visitFieldInsn(Opcodes.GETSTATIC, Rules.HOOKS + "InitHooks", "READY", "Ljava/lang/Object;");
+        body.visitJumpInsn(Opcodes.IF_ACMPEQ, ready);
         body.visitMethodInsn(Opcodes.INVOKESTATIC, name, PREPARE, "()V", false);
         body.visitLabel(ready);
         frame(body, Opcodes.F_SAME);
@@ -228,6 +242,9 @@ final class ProgramClass extends ClassVisitor {
         Label failed = new Label();
         Label done = new Label();
         body.visitTryCatchBlock(from, to, failed, null);
+        body.visitFieldInsn(Opcodes.GETSTATIC, name, ClassShape.STATE, "Ljava/lang/Object;");
+        hook(body, "InitHooks.isReady", "(Ljava/lang/Object;)Z");
+        body.visitJumpInsn(Opcodes.IFNE, done);
         body.visitLdcInsn(Type.getObjectType(name));
         hook(body, "MachineHooks.begins", "(Ljava/lang/Class;)Z");
         body.visitJumpInsn(Opcodes.IFEQ, done);

@@ -15,6 +15,7 @@ public final class ProgramClasses {
     private final Rules rules = Agent.rules();
     private final Hierarchy hierarchy;
     private final boolean interleavesFields;
+    private final boolean swapsStatics;
     private volatile boolean retainsConstants;
 
     /**
@@ -24,8 +25,18 @@ public final class ProgramClasses {
      */
     public ProgramClasses(
             Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, boolean interleavesFields) {
+        this(new Hierarchy(files, isOfProgram), interleavesFields, false);
+    }
+
+    private ProgramClasses(Hierarchy hierarchy, boolean interleavesFields, boolean swapsStatics) {
+        this.hierarchy = hierarchy;
         this.interleavesFields = interleavesFields;
-        hierarchy = new Hierarchy(files, isOfProgram);
+        this.swapsStatics = swapsStatics;
+    }
+
+    /** Returns a rewriter for classes that several processes use at once. Its code is slower, because it checks before every static access. */
+    public ProgramClasses forSeveralProcesses() {
+        return new ProgramClasses(hierarchy, interleavesFields, true);
     }
 
     /** Returns the internal name of the class in a class file. */
@@ -47,7 +58,8 @@ public final class ProgramClasses {
     public RewrittenClass rewriteReusable(byte[] file) {
         ClassReader reader = new ClassReader(file);
         hierarchy.addIfUnknown(reader);
-        RewrittenClass rewritten = ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields);
+        RewrittenClass rewritten =
+                ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields, swapsStatics);
         if (!rewritten.retainingBootstraps().isEmpty()) {
             retainsConstants = true;
         }
@@ -57,7 +69,7 @@ public final class ProgramClasses {
     /** Rewrites a class that a program generated or loads itself. The JVM initializes such a class. */
     public RewrittenClass rewriteDynamic(byte[] file) {
         ClassReader reader = new ClassReader(file);
-        return ProgramClass.rewrite(reader, rules, hierarchy.withOnly(reader), false, interleavesFields);
+        return ProgramClass.rewrite(reader, rules, hierarchy.withOnly(reader), false, interleavesFields, false);
     }
 
     /** Whether a class from the class path has static state that each process initializes. */
