@@ -124,7 +124,7 @@ public final class StaticStateCases {
         tell("log writer", DriverManager::getLogWriter);
         DriverManager.setLogWriter(new PrintWriter(Writer.nullWriter()));
         tell("provider added", () -> Security.addProvider(new Provider("extra", "1", "") {}) > 0);
-        tell("provider entry", () -> Security.getProvider("SUN").put("extra", "set"));
+        tell("provider entry", () -> Security.getProvider("SunSASL").put("extra", "set"));
         tell("security property", () -> Security.getProperty("extra"));
         Security.setProperty("extra", "set");
         tell(

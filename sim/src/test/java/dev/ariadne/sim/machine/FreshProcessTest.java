@@ -55,7 +55,7 @@ class FreshProcessTest {
             assertThat(run("settings", Map.of())).contains("login timeout: 0");
             assertThat(DriverManager.getLoginTimeout()).isEqualTo(3);
             assertThat(Security.getProvider("extra")).isNull();
-            assertThat(Security.getProvider("SUN").get("extra")).isNull();
+            assertThat(Security.getProvider("SunSASL").get("extra")).isNull();
         } finally {
             DriverManager.setLoginTimeout(0);
         }

@@ -147,6 +147,7 @@ final class StateRules {
                 "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder",
                 "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder",
                 "javax/security/sasl/Sasl",
+                "sun/security/jca/ProviderConfig$ProviderLoader",
                 "sun/security/jca/Providers",
                 "sun/security/provider/AbstractDrbg$NonceProvider",
                 "sun/security/provider/AbstractDrbg$SeederHolder",
