@@ -191,9 +191,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.raft.host..")
             .and()
-            .haveNameNotMatching(
-                    "dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|RuntimeBeans\\$Logging)") // the loggers are those of
-            // machines
+            // These hooks handle the loggers of machines.
+            .haveNameNotMatching("dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|StaticHooks|RuntimeBeans\\$Logging)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.slf4j..", "io.prometheus..", "java.util.logging..");

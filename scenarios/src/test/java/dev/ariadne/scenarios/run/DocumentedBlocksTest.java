@@ -63,6 +63,7 @@ class DocumentedBlocksTest {
                     checking.md | History | ShownExamplesTest
                     checking.md | (require | ShownExamplesTest
                     checking.md | mvn test | FuzzTest
+                    compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest
                     determinism.md |   again | example
