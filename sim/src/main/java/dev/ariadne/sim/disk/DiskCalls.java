@@ -29,6 +29,8 @@ final class DiskCalls {
 
     private DiskRules rules = DiskRules.BARE;
 
+    DiskModel model = DiskModel.STRICT;
+
     /** Tells the time of day in milliseconds; null where nobody asks when a file was changed. */
     @Nullable
     LongSupplier timeOfDay;
@@ -71,6 +73,7 @@ final class DiskCalls {
         clock = origin.clock.stopped(faults);
         names = origin.names.copy();
         rules = origin.rules;
+        model = origin.model;
         timeOfDay = origin.timeOfDay;
         nextNodeId = origin.nextNodeId;
         findUnsettled();

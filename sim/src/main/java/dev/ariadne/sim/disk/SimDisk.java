@@ -64,6 +64,16 @@ public final class SimDisk {
         calls.follow(rules);
     }
 
+    /** Chooses the file system. A new disk uses {@link DiskModel#STRICT}. Call this before the disk is used. */
+    public void use(DiskModel model) {
+        calls.model = model;
+    }
+
+    /** Returns the file system of this disk. */
+    public DiskModel model() {
+        return calls.model;
+    }
+
     /** Gives the disk a clock for the times that it keeps of files; without one they are zero. */
     public void tellTime(LongSupplier millisOfDay) {
         calls.timeOfDay = millisOfDay;

@@ -7,6 +7,7 @@ import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.Innermost;
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
@@ -71,6 +72,7 @@ public final class Sim {
     private final List<Machine> added = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Machines machines;
+    private DiskModel diskModel;
     private boolean running;
     private boolean healed;
 
@@ -85,6 +87,9 @@ public final class Sim {
         supervisor.buggify(buggify);
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);
         plan = new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
+        diskModel = given == null
+                ? DiskModel.defaultFor(world.draws("disk.model"))
+                : DiskModel.parse(given.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
     }
 
     /**
@@ -164,10 +169,14 @@ public final class Sim {
         String planned = given == null ? null : given.knobs().get(name);
         long drawn = draws("pick." + name).nextLong(from, Math.addExact(to, 1));
         long picked = planned == null ? drawn : Math.min(to, Math.max(from, Long.parseLong(planned)));
-        TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
-        knobs.put(name, Long.toString(picked));
-        plan = new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
+        saveKnob(name, Long.toString(picked));
         return picked;
+    }
+
+    private void saveKnob(String name, String value) {
+        TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
+        knobs.put(name, value);
+        plan = new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
     }
 
     /** Adds a process with an empty disk, and starts it. */
@@ -189,8 +198,28 @@ public final class Sim {
      */
     public Machine machine(String name, ClassLoader programs) {
         Machine machine = machines().add(name, TestClasses.origin(programs));
+        supervisor.process(machine.id()).disk().use(diskModel);
+        if (diskModel != DiskModel.STRICT) {
+            saveKnob(DiskModel.KNOB, diskModel.label());
+        }
         added.add(machine);
         return machine;
+    }
+
+    /**
+     * Chooses the file system of all machines. Without this call, each seed chooses ext4 or XFS. Programs written against {@code Host} always
+     * use the strict model.
+     *
+     * @throws IllegalStateException if the run already has a machine
+     */
+    public void diskModel(DiskModel model) {
+        checkState(added.isEmpty(), "The run already has a machine. Call diskModel() before you add the first one.");
+        diskModel = model;
+    }
+
+    /** Returns the file system of this run's machines. */
+    public DiskModel diskModel() {
+        return diskModel;
     }
 
     /** Returns whether the run has a machine. */
