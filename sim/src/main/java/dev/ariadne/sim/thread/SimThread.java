@@ -3,29 +3,25 @@ package dev.ariadne.sim.thread;
 import dev.ariadne.sim.hook.Baton;
 import dev.ariadne.sim.hook.ContinuationThreads;
 import dev.ariadne.sim.hook.Continuations;
-import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
-import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.hook.TestThreads;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Timer;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated thread. All its methods but {@link #goOn} and {@link #kill} run on it, or on another one that has the baton. */
-public final class SimThread extends Guest {
+/**
+ * A simulated thread and its scheduling state. The driver, which is the real thread that runs the world, calls {@link #goOn} and {@link #kill}.
+ * All other methods run on the simulated thread that has the turn.
+ */
+public final class SimThread extends ProcessGuest {
     private enum State {
         READY,
         RUNNING,
@@ -33,16 +29,16 @@ public final class SimThread extends Guest {
         ENDED,
     }
 
-    /** So often a thread of a dead process may catch what ends it before it is left where it is. */
+    /** How often a killed thread may catch {@link Gone} before it is abandoned. */
     private static final int CAUGHT_MAX = 1_000;
 
-    /** How long, in real time, a thread may take to give way after somebody has lost patience. */
+    /** The real time that a thread has to yield after the driver was interrupted. */
     private static final long GRACE_NANOS = 2_000_000_000;
 
-    /** After so long without an answer, in real time, it is worth a look whether the JVM keeps a thread out of a monitor. */
+    /** The real time after which the driver first checks whether a running thread is blocked on a JVM monitor. */
     private static final long LOOK_NANOS = 1_000_000;
 
-    /** How long many turns of a loop take, which a program may make to wait for something. */
+    /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
     private static final long TURNS_NANOS = 1_000_000;
 
     /** A thread that spends more slices reading the clock without blocking, about 10 ms, is waiting for time to pass. */
@@ -54,7 +50,6 @@ public final class SimThread extends Guest {
     /** A thread that reads its interrupt status more often without yielding is spinning. */
     private static final int MAX_INTERRUPT_POLLS = 1 << 22;
 
-    final Threads threads;
     private final Thread thread;
     private final int number;
     private final String label;
@@ -62,10 +57,10 @@ public final class SimThread extends Guest {
     private final Baton toThread = new Baton();
     private final Baton toWorld = new Baton();
 
-    /** The real thread on whose stack it is; null while it is nowhere but in its {@link #continuation}. */
+    /** The real thread that carries this thread, or null while its {@link #continuation} is unmounted. */
     private final AtomicReference<@Nullable Thread> place = new AtomicReference<>();
 
-    /** What it is on a JVM that lets threads change places; null if it is a thread of the JVM. */
+    /** The continuation that runs this thread, or null if it has a real thread of its own. */
     private final @Nullable Object continuation;
 
     /** The real thread that drives the world while this one runs. */
@@ -83,7 +78,7 @@ public final class SimThread extends Guest {
     /** The number of slices that the thread has spent reading the clock since it last blocked. */
     private int clockSpins;
 
-    /** What made it ready to go on, for a trace that keeps a chronicle. */
+    /** The trace event that made this thread ready. */
     int cause;
 
     /** The state that the program sees while this thread waits. As on a JVM, waiting for I/O counts as running. */
@@ -101,24 +96,24 @@ public final class SimThread extends Guest {
     private volatile boolean killed;
     private int thrown;
 
-    /** The monitor or lock that it waits for without an end in sight. */
+    /** The monitor or lock that this thread waits for without a timeout. */
     @Nullable
     Object waitsFor;
 
     private final HeldMonitors jdkMonitors = new HeldMonitors(this);
 
-    /** What others can lock while this thread waits, though the JVM has entered it for this one. */
+    /** A JVM monitor that this thread holds and must release while it waits. */
     private @Nullable Object without;
 
-    /** The object without whose monitor the real thread cannot go on. */
+    /** The JVM monitor that the real thread must enter before it can continue. */
     private volatile @Nullable Object needs;
 
     private boolean dependsOnThreads;
 
-    /** Whom to tell that it is on a real thread, where it waits for its turn; null if it is to go on. */
+    /** If set, this thread runs the callback once it is mounted, and then waits for its turn instead of continuing. */
     private @Nullable Runnable arrival;
 
-    /** Set when it ran on without giving way, and whoever drives the world has stopped waiting for it. */
+    /** Set if this thread did not yield and the driver has stopped waiting for it. */
     private volatile boolean isLost;
 
     /** Whether the thread is waiting only because its own computation takes time. */
@@ -127,7 +122,7 @@ public final class SimThread extends Guest {
     private final List<SimThread> joiners = new ArrayList<>();
 
     SimThread(Threads threads, Thread thread, int number) {
-        this.threads = threads;
+        super(threads);
         this.thread = thread;
         this.number = number;
         label = "thread" + number;
@@ -149,12 +144,12 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** The thread of the JDK. */
+    /** Returns the {@link Thread} object that the program sees. */
     public Thread thread() {
         return thread;
     }
 
-    /** Names it in traces. */
+    /** Returns the name of this thread in traces. */
     String label() {
         return label;
     }
@@ -168,9 +163,9 @@ public final class SimThread extends Guest {
         return thread.getName() + " (" + number + ")";
     }
 
-    // The baton.
+    // Turns.
 
-    /** Hears that it is its turn. Returns whether it can go on, and not only once another one has left a monitor. */
+    /** Starts a turn. Returns false if this thread must first wait for another thread to release a monitor. */
     boolean takesTurn() {
         if (isInLine()) {
             return false;
@@ -179,13 +174,13 @@ public final class SimThread extends Guest {
         return true;
     }
 
-    /** Lets the thread run until it, or one that has had a turn after it, gives way; called by whoever drives the world. */
+    /** Runs this thread, and blocks the driver until this thread or a successor returns the turn. */
     void goOn() {
         driver = Continuations.carrier();
         resume();
         for (long nanos = LOOK_NANOS; !toWorld.take(nanos); nanos = Math.min(2 * nanos, 100 * LOOK_NANOS)) {
             SimThread running = killed ? this : threads.relay.running(this);
-            if (Thread.interrupted()) { // it has said what it had to
+            if (Thread.interrupted()) { // the exceptions below report the interrupt
                 threads.relay.recall();
                 running.isLost = !toWorld.take(GRACE_NANOS);
                 if (!running.isLost && !running.isTurning) {
@@ -199,7 +194,7 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** Whether the JVM keeps it out of a monitor that another thread of its run holds; then it is in line for that. */
+    /** Returns whether this thread is blocked on a JVM monitor that another thread of the run holds. If so, queues it for the monitor. */
     private boolean isKeptOut() {
         Object keptFrom = JvmMonitors.keepOut(this);
         if (keptFrom == null || threads.relay.isMoved()) {
@@ -210,7 +205,7 @@ public final class SimThread extends Guest {
         return isInLine();
     }
 
-    /** Whether somebody else holds what the real thread needs; then it is in line for that. */
+    /** Returns whether another thread holds the monitor {@link #needs}. If so, queues this thread for the monitor. */
     private boolean isInLine() {
         Object needed = needs;
         if (needed == null) {
@@ -224,13 +219,13 @@ public final class SimThread extends Guest {
         return isInLine;
     }
 
-    /** Whether the real thread cannot go on, nor end, before another one that is alive has. */
+    /** Returns whether the real thread can neither continue nor end until another live thread releases a monitor. */
     boolean isHeldUp() {
         Object needed = needs;
         return needed != null && !(threads.monitors.isFree(this, needed) && threads.shared.isFree(this, needed));
     }
 
-    /** Ends its code; called by whoever drives the world. Nothing that it does on the way out has an effect. */
+    /** Makes this thread unwind its stack. Code that runs during the unwinding has no effect on the simulation. */
     void kill() {
         killed = true;
         if (isLost) {
@@ -242,14 +237,14 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** Lets it go on from wherever it is. */
+    /** Resumes this thread, and mounts it on a carrier if necessary. */
     void resume() {
         if (!isNowhere() || !threads.relay.carriers().carry(this)) {
             toThread.give(place());
         }
     }
 
-    /** Hands the turn over, to whoever drives the world if there is no next one, and waits for the next turn. */
+    /** Passes the turn to the given thread, or to the driver if that is null, and waits for the next turn. */
     private void handOver(@Nullable SimThread next) {
         if (continuation != null && threads.relay.carriers().leave(this, next, jdkMonitors.isAnyByJvm())) {
             Runnable told = arrival;
@@ -268,12 +263,12 @@ public final class SimThread extends Guest {
         toThread.take();
     }
 
-    /** Gives the turn back to whoever drives the world. */
+    /** Returns the turn to the driver. */
     void giveWay() {
         SimThread asked = killed || isLost ? this : threads.relay.first(this);
         Thread waiting = asked.driver;
         if (waiting == null) {
-            throw new AssertionError("nobody waits for " + asked);
+            throw new AssertionError("No driver is waiting for " + asked);
         }
         asked.toWorld.give(waiting);
     }
@@ -285,7 +280,7 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** Gives way, and returns when it may go on. */
+    /** Yields, and returns when this thread has the turn again. */
     private void pause() {
         interruptPolls = 0;
         jdkMonitors.tell();
@@ -307,7 +302,19 @@ public final class SimThread extends Guest {
         checkAlive();
     }
 
-    /** Ends the code of a thread whose process is no more. */
+    @Override
+    boolean isKilled() {
+        return killed;
+    }
+
+    @Override
+    Error waitUntilKilled() {
+        while (true) {
+            waitFor(Long.MAX_VALUE, false);
+        }
+    }
+
+    @Override
     void checkAlive() {
         if (!killed) {
             return;
@@ -315,7 +322,7 @@ public final class SimThread extends Guest {
         if (++thrown > CAUGHT_MAX) {
             inside = true;
             while (true) {
-                handOver(null); // and never has another turn
+                handOver(null); // the thread never gets another turn
             }
         }
         throw new Gone();
@@ -324,9 +331,9 @@ public final class SimThread extends Guest {
     // Waiting.
 
     /**
-     * Waits until {@link #wake}, an interrupt if it is to end the wait, or the time is up on the local clock.
+     * Waits for {@link #wake}, for a timeout on the local clock or, if the wait is interruptible, for an interrupt.
      *
-     * @param nanos how long at most; {@link Long#MAX_VALUE} for ever
+     * @param nanos the timeout, or {@link Long#MAX_VALUE} for none
      */
     void waitFor(long nanos, boolean isInterruptible) {
         checkAlive();
@@ -353,7 +360,7 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** As {@link #waitFor}, for what another thread of the process has to do. */
+    /** Like {@link #waitFor}, for a wait that only another thread of the process can end. */
     void waitForThreads(long nanos, boolean isInterruptible) {
         dependsOnThreads = nanos == Long.MAX_VALUE;
         try {
@@ -363,7 +370,7 @@ public final class SimThread extends Guest {
         }
     }
 
-    /** Whether it waits, without an end in sight, for what only another thread of its process can do. */
+    /** Returns whether this thread is in {@link #waitForThreads} without a timeout. */
     boolean dependsOnThreads() {
         return dependsOnThreads;
     }
@@ -383,12 +390,12 @@ public final class SimThread extends Guest {
         wake();
     }
 
-    /** Whether the last wait ended because its time was up. */
+    /** Returns whether the last wait timed out. */
     boolean hasTimedOut() {
         return timedOut;
     }
 
-    /** Lets a thread that waits go on. */
+    /** Makes this thread ready if it is waiting. */
     void wake() {
         if (state == State.WAITING) {
             state = State.READY;
@@ -485,7 +492,7 @@ public final class SimThread extends Guest {
     @Override
     public void unpark() {
         if (Guest.of(Thread.currentThread()) instanceof SimThread other && !threads.areOfSameRun(other.threads)) {
-            return; // it looks again by itself, see parkFor
+            return; // this thread polls the lock instead; see parkFor
         }
         isPermitted = true;
         if (wakesOnInterrupt) {
@@ -525,7 +532,7 @@ public final class SimThread extends Guest {
         }
     }
 
-    // Life.
+    // Lifecycle.
 
     @Override
     public void starts(Thread other) {
@@ -567,7 +574,7 @@ public final class SimThread extends Guest {
                 threads.monitors.notifyEnded(thread);
             }
             if (continuation == null) {
-                giveWay(); // or else its carrier does
+                giveWay(); // for a continuation, the carrier returns the turn
             }
         }
     }
@@ -577,7 +584,7 @@ public final class SimThread extends Guest {
         return continuation != null;
     }
 
-    /** The real thread that it is on, where it stands still for good if the JVM keeps it out of a monitor. */
+    /** Returns the real thread that carries this thread. That is the thread that blocks on a JVM monitor. */
     Thread place() {
         Thread there = place.get();
         return there == null ? thread : there;
@@ -587,17 +594,17 @@ public final class SimThread extends Guest {
         return place.get() == null;
     }
 
-    /** Gives it a real thread to be on. Returns false if it has one, or is over. */
+    /** Assigns a carrier. Returns false if this thread already has one or has ended. */
     boolean take(Thread carrier) {
         return place.compareAndSet(null, carrier) && isAlive();
     }
 
-    /** Has it wait for its next turn on the real thread that it is about to come to. */
+    /** Makes this thread wait for its turn on the next carrier that mounts it. */
     void stay(Runnable whenThere) {
         arrival = whenThere;
     }
 
-    /** Lets it go on, on the real thread that calls this and that it has taken, until it leaves that. */
+    /** Runs the continuation on its assigned carrier, which is the calling thread, until it unmounts. */
     void carry(Thread carrier) {
         Continuations.run(Objects.requireNonNull(continuation), carrier, thread);
         place.set(null);
@@ -627,11 +634,6 @@ public final class SimThread extends Guest {
             return Thread.State.BLOCKED;
         }
         return waitState;
-    }
-
-    @Override
-    public List<Thread> threads() {
-        return simulate(() -> threads.alive().stream().map(SimThread::thread).toList());
     }
 
     @Override
@@ -688,7 +690,7 @@ public final class SimThread extends Guest {
 
     @Override
     public void entered(Object monitor) {
-        if (needs != null) { // the JVM kept it out, and lets it in at a moment of its own
+        if (needs != null) { // the JVM had blocked this thread and has resumed it outside its turn
             inside = true;
             toThread.takeWithout(monitor);
             inside = false;
@@ -741,7 +743,7 @@ public final class SimThread extends Guest {
         threads.monitors.notify(this, monitor, all);
     }
 
-    // Time and chance.
+    // Time and randomness.
 
     @Override
     public long nanoTime() {
@@ -770,94 +772,9 @@ public final class SimThread extends Guest {
         return hash;
     }
 
-    @Override
-    public long salt() {
-        return threads.owner.salt();
-    }
+    // Disk access.
 
-    // The process.
-
-    @Override
-    public int next(Series series) {
-        return threads.owner.next(series);
-    }
-
-    @Override
-    public long processId() {
-        return 1_000L * threads.host.incarnation() + threads.host.id();
-    }
-
-    @Override
-    public int processors() {
-        return threads.owner.processors();
-    }
-
-    @Override
-    public ForkJoinPool commonPool() {
-        return threads.owner.commonPool();
-    }
-
-    @Override
-    public ScheduledThreadPoolExecutor delayer() {
-        return simulate(threads.owner::delayer);
-    }
-
-    @Override
-    public void exit(int status, boolean runsHooks) {
-        checkAlive();
-        threads.owner.exit(status, runsHooks);
-        while (true) {
-            waitFor(Long.MAX_VALUE, false);
-        }
-    }
-
-    @Override
-    public void addShutdownHook(Thread hook) {
-        checkAlive();
-        threads.owner.addShutdownHook(hook);
-    }
-
-    @Override
-    public boolean removeShutdownHook(Thread hook) {
-        return threads.owner.removeShutdownHook(hook);
-    }
-
-    @Override
-    public Error refuse(String call) {
-        checkAlive();
-        simulate(() -> threads.owner.refuse(call));
-        while (true) {
-            waitFor(Long.MAX_VALUE, false);
-        }
-    }
-
-    @Override
-    public Error refuse(String call, String remedy) {
-        checkAlive();
-        simulate(() -> threads.owner.refuse(call, remedy));
-        while (true) {
-            waitFor(Long.MAX_VALUE, false);
-        }
-    }
-
-    @Override
-    public void warn(String warning) {
-        if (!killed) {
-            simulate(() -> threads.owner.warn(warning));
-        }
-    }
-
-    @Override
-    public ClassLoader systemLoader() {
-        return threads.owner.systemLoader();
-    }
-
-    @Override
-    public Object process() {
-        return threads.process;
-    }
-
-    /** Lets calls of the disk run, and waits until they are over. */
+    /** Runs disk operations and waits until they have completed. */
     public void useDisk(Runnable calls) {
         checkAlive();
         boolean[] isOver = {false};
@@ -876,83 +793,11 @@ public final class SimThread extends Guest {
         }
     }
 
-    @Override
-    public FileCalls files() {
-        return threads.owner.files();
-    }
-
-    @Override
-    public NetCalls net() {
-        checkAlive();
-        return threads.owner.net();
-    }
-
-    @Override
-    public Map<String, @Nullable Object> statics() {
-        return threads.owner.statics();
-    }
-
-    @Override
-    public Object beans() {
-        return simulate(threads.owner::beans);
-    }
-
-    @Override
-    public Properties properties() {
-        return threads.owner.properties();
-    }
-
-    @Override
-    public void properties(@Nullable Properties replaced) {
-        threads.owner.properties(replaced);
-    }
-
-    @Override
-    public Map<String, String> environment() {
-        return threads.owner.environment();
-    }
-
-    @Override
-    public PrintStream output(boolean isError) {
-        return threads.owner.output(isError);
-    }
-
-    @Override
-    public void output(boolean isError, PrintStream replaced) {
-        threads.owner.output(isError, replaced);
-    }
-
     // Diagnostics.
 
     @Override
     public void captured(Throwable thrown) {
         simulate(() -> threads.owner.captured(this, thrown));
-    }
-
-    @Override
-    public void retrieved(Throwable thrown) {
-        simulate(() -> threads.owner.retrieved(thrown));
-    }
-
-    @Override
-    public ThreadGroup mainGroup() {
-        return threads.owner.mainGroup();
-    }
-
-    @Override
-    public void note(String kind, String text) {
-        simulate(() ->
-                threads.host.trace().tell(threads.host.worldNow(), kind, threads.host.id(), threads.host.id(), text));
-    }
-
-    @Override
-    public List<String> command() {
-        return threads.owner.command();
-    }
-
-    @Override
-    public List<String> allowedNativeCode() {
-        return threads.owner.allowedNativeCode();
     }
 
     @Override
@@ -993,43 +838,13 @@ public final class SimThread extends Guest {
         return cpuNanos;
     }
 
-    @Override
-    public long processCpuNanos() {
-        return threads.cpuNanos;
-    }
-
-    @Override
-    public long startedThreads() {
-        return threads.started();
-    }
-
-    @Override
-    public int peakThreads() {
-        return threads.peak();
-    }
-
-    @Override
-    public void resetPeakThreads() {
-        threads.resetPeak();
-    }
-
-    @Override
-    public long uptimeNanos() {
-        return threads.host.now() - threads.startNanos;
-    }
-
-    @Override
-    public long startEpochMillis() {
-        return threads.owner.startEpochMillis();
-    }
-
     /** Accounts for simulated processor time. */
     void useProcessor(long nanos) {
         cpuNanos += nanos;
         threads.cpuNanos += nanos;
     }
 
-    /** Runs the simulation's own code on whatever thread this is; hooks leave it alone. */
+    /** Runs simulator code on the current thread, with the hooks disabled. */
     public static void simulate(Runnable code) {
         simulate(() -> {
             code.run();
@@ -1037,7 +852,7 @@ public final class SimThread extends Guest {
         });
     }
 
-    /** As the other one, for code that gives something. */
+    /** Like {@link #simulate(Runnable)}, for code that returns a value. */
     public static <T extends @Nullable Object> T simulate(Supplier<T> code) {
         Guest guest = Guest.current();
         if (guest == null) {

@@ -1,0 +1,231 @@
+package dev.ariadne.sim.thread;
+
+import static dev.ariadne.sim.thread.SimThread.simulate;
+
+import dev.ariadne.sim.hook.FileCalls;
+import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.NetCalls;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements the hooks that concern a whole process by delegating them to the process of the calling thread. {@link SimThread} adds the hooks
+ * that concern the thread itself, and schedules it.
+ */
+abstract class ProcessGuest extends Guest {
+    final Threads threads;
+
+    ProcessGuest(Threads threads) {
+        this.threads = threads;
+    }
+
+    /** Returns whether the process has ended, so that this thread is only unwinding its stack. */
+    abstract boolean isKilled();
+
+    /** Unwinds this thread by throwing an error if its process has ended. */
+    abstract void checkAlive();
+
+    /** Blocks until the process ends, and then unwinds this thread. Never returns. */
+    abstract Error waitUntilKilled();
+
+    // Randomness and counters.
+
+    @Override
+    public long salt() {
+        return threads.owner.salt();
+    }
+
+    @Override
+    public int next(Series series) {
+        return threads.owner.next(series);
+    }
+
+    // Lifecycle.
+
+    @Override
+    public void exit(int status, boolean runsHooks) {
+        checkAlive();
+        threads.owner.exit(status, runsHooks);
+        throw waitUntilKilled();
+    }
+
+    @Override
+    public void addShutdownHook(Thread hook) {
+        checkAlive();
+        threads.owner.addShutdownHook(hook);
+    }
+
+    @Override
+    public boolean removeShutdownHook(Thread hook) {
+        return threads.owner.removeShutdownHook(hook);
+    }
+
+    // Resources.
+
+    @Override
+    public long processId() {
+        return 1_000L * threads.host.incarnation() + threads.host.id();
+    }
+
+    @Override
+    public Object process() {
+        return threads.process;
+    }
+
+    @Override
+    public int processors() {
+        return threads.owner.processors();
+    }
+
+    @Override
+    public ForkJoinPool commonPool() {
+        return threads.owner.commonPool();
+    }
+
+    @Override
+    public ScheduledThreadPoolExecutor delayer() {
+        return simulate(threads.owner::delayer);
+    }
+
+    @Override
+    public ClassLoader systemLoader() {
+        return threads.owner.systemLoader();
+    }
+
+    @Override
+    public ThreadGroup mainGroup() {
+        return threads.owner.mainGroup();
+    }
+
+    @Override
+    public FileCalls files() {
+        return threads.owner.files();
+    }
+
+    @Override
+    public NetCalls net() {
+        checkAlive();
+        return threads.owner.net();
+    }
+
+    @Override
+    public Map<String, @Nullable Object> statics() {
+        return threads.owner.statics();
+    }
+
+    @Override
+    public Object beans() {
+        return simulate(threads.owner::beans);
+    }
+
+    @Override
+    public Properties properties() {
+        return threads.owner.properties();
+    }
+
+    @Override
+    public void properties(@Nullable Properties replaced) {
+        threads.owner.properties(replaced);
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return threads.owner.environment();
+    }
+
+    @Override
+    public PrintStream output(boolean isError) {
+        return threads.owner.output(isError);
+    }
+
+    @Override
+    public void output(boolean isError, PrintStream replaced) {
+        threads.owner.output(isError, replaced);
+    }
+
+    @Override
+    public List<String> command() {
+        return threads.owner.command();
+    }
+
+    @Override
+    public List<String> allowedNativeCode() {
+        return threads.owner.allowedNativeCode();
+    }
+
+    // Diagnostics.
+
+    @Override
+    public Error refuse(String call) {
+        checkAlive();
+        simulate(() -> threads.owner.refuse(call));
+        throw waitUntilKilled();
+    }
+
+    @Override
+    public Error refuse(String call, String remedy) {
+        checkAlive();
+        simulate(() -> threads.owner.refuse(call, remedy));
+        throw waitUntilKilled();
+    }
+
+    @Override
+    public void warn(String warning) {
+        if (!isKilled()) {
+            simulate(() -> threads.owner.warn(warning));
+        }
+    }
+
+    @Override
+    public void retrieved(Throwable thrown) {
+        simulate(() -> threads.owner.retrieved(thrown));
+    }
+
+    @Override
+    public void note(String kind, String text) {
+        simulate(() ->
+                threads.host.trace().tell(threads.host.worldNow(), kind, threads.host.id(), threads.host.id(), text));
+    }
+
+    // Statistics.
+
+    @Override
+    public List<Thread> threads() {
+        return simulate(() -> threads.alive().stream().map(SimThread::thread).toList());
+    }
+
+    @Override
+    public long processCpuNanos() {
+        return threads.cpuNanos;
+    }
+
+    @Override
+    public long startedThreads() {
+        return threads.started();
+    }
+
+    @Override
+    public int peakThreads() {
+        return threads.peak();
+    }
+
+    @Override
+    public void resetPeakThreads() {
+        threads.resetPeak();
+    }
+
+    @Override
+    public long uptimeNanos() {
+        return threads.host.now() - threads.startNanos;
+    }
+
+    @Override
+    public long startEpochMillis() {
+        return threads.owner.startEpochMillis();
+    }
+}
