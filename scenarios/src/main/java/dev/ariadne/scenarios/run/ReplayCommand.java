@@ -180,7 +180,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     static Plan read(Path file) {
         try {
-            return PlanText.read(Files.readString(file));
+            return PlanText.read(file);
         } catch (PlanFormatException e) {
             throw new UsageException(file + ": " + e.getMessage());
         } catch (IOException e) {

@@ -2,13 +2,18 @@ package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans as text, one thing a line, to be read and edited by people:
+ * Reads and writes plans in a line-based text format that people can edit:
  *
  * <pre>
  * ariadne-plan 1
@@ -20,20 +25,24 @@ import org.jspecify.annotations.Nullable;
  * end
  * </pre>
  *
- * <p>Times are nanoseconds. Lines of faults may stand among lines of operations, each in order of time. Empty lines and lines that begin
- * with {@code #} say nothing. The last line shows that nothing was cut off.
+ * <p>Times are in nanoseconds. Faults must be in time order, and so must operations, but the two may be interleaved. The final
+ * {@code end} shows that the file was not truncated. The reader ignores empty lines, lines that begin with {@code #}, extra spaces and
+ * tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
     private static final String HEADER = "ariadne-plan 1";
     private static final String END = "end";
+    private static final String SPACES = "[ \\t]+";
+    private static final int MAX_CAUSE_LENGTH = 600;
 
     private PlanText() {}
 
-    /** A fault as a plan has it, without its time. */
+    /** Returns the text of a fault as it appears in a plan, without its time. */
     public static String write(Fault fault) {
         return FaultText.write(fault);
     }
 
+    /** Returns the text of a plan. */
     public static String write(Plan plan) {
         StringBuilder text = new StringBuilder();
         line(text, HEADER);
@@ -50,13 +59,30 @@ public final class PlanText {
         text.append(line).append('\n');
     }
 
+    /** Parses the text of a plan. */
     public static Plan read(String text) throws PlanFormatException {
-        return new Reader(text.split("\n", -1)).read();
+        return new Reader((text.startsWith("\uFEFF") ? text.substring(1) : text).lines().iterator()).read();
     }
 
-    /** Reads line by line, and knows where it is. */
+    /** Reads a plan from a file, as {@link #read(InputStream)} does. */
+    public static Plan read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in);
+        }
+    }
+
+    /**
+     * Reads a plan in UTF-8, or in UTF-16 with a byte order mark. Does not close the stream.
+     *
+     * @throws PlanFormatException if the plan is malformed, or too large for the heap of this JVM
+     */
+    public static Plan read(InputStream in) throws IOException {
+        return read(PlanDecoder.decode(in, Runtime.getRuntime().maxMemory()));
+    }
+
+    /** Parses line by line, and tracks the line number for error messages. */
     private static final class Reader {
-        private final String[] lines;
+        private final Iterator<String> lines;
         private int number;
 
         private @Nullable String scenario;
@@ -65,7 +91,7 @@ public final class PlanText {
         private final List<TimedFault> faults = new ArrayList<>();
         private final List<TimedOperation> operations = new ArrayList<>();
 
-        Reader(String[] lines) {
+        Reader(Iterator<String> lines) {
             this.lines = lines;
         }
 
@@ -74,22 +100,26 @@ public final class PlanText {
                 return readAll();
             } catch (IllegalArgumentException e) {
                 String cause = e.getMessage();
-                throw new PlanFormatException(number, cause == null ? e.toString() : cause);
+                throw new PlanFormatException(Math.max(number, 1), printable(cause == null ? e.toString() : cause));
             }
+        }
+
+        /** Causes quote the input, which may be a binary file or one very long line. */
+        private static String printable(String cause) {
+            String start = cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "..." : cause;
+            return start.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
         }
 
         private Plan readAll() {
             String header = next();
-            expect(HEADER.equals(header), "expected '" + HEADER + "', found '" + header + "'");
+            expect(!header.isEmpty(), "expected '" + HEADER + "', but the plan is empty");
+            expect(HEADER.equals(header.replaceAll(SPACES, " ")), "expected '" + HEADER + "', found '" + header + "'");
             for (String line = next(); !line.equals(END); line = next()) {
-                if (!line.isEmpty() && !line.startsWith("#")) {
-                    readLine(line);
-                }
+                expect(!line.isEmpty(), "the plan ends here, without 'end'");
+                readLine(line);
             }
-            while (number < lines.length) {
-                String line = next();
-                expect(line.isEmpty(), "expected nothing after 'end', found '" + line + "'");
-            }
+            String extra = next();
+            expect(extra.isEmpty(), "expected nothing after 'end', found '" + extra + "'");
             String givenScenario = scenario;
             Long givenSeed = seed;
             if (givenScenario == null || givenSeed == null) {
@@ -99,7 +129,7 @@ public final class PlanText {
         }
 
         private void readLine(String line) {
-            String[] words = line.split(" ", 2);
+            String[] words = line.split(SPACES, 2);
             expect(words.length == 2, "expected 'end' or a word and its value, found '" + line + "'");
             String rest = words[1];
             switch (words[0]) {
@@ -118,7 +148,7 @@ public final class PlanText {
                 }
                 case "fault" -> {
                     String[] fault = split(rest, "fault TIME NAME FIELDS");
-                    TimedFault timed = new TimedFault(number("the time", fault[0]), FaultText.read(fault[1]));
+                    TimedFault timed = new TimedFault(number("the time", fault[0]), FaultText.read(fault[1].replaceAll(SPACES, " ")));
                     expectOrder(
                             faults.isEmpty() ? 0 : faults.get(faults.size() - 1).at(), timed.at());
                     faults.add(timed);
@@ -139,13 +169,20 @@ public final class PlanText {
             }
         }
 
+        /** Returns the next line that is neither empty nor a comment, or an empty string at the end of the text. */
         private String next() {
-            expect(number < lines.length, "the plan ends here, without 'end'");
-            return lines[number++];
+            while (lines.hasNext()) {
+                number++;
+                String line = lines.next().strip();
+                if (!line.isEmpty() && !line.startsWith("#")) {
+                    return line;
+                }
+            }
+            return "";
         }
 
         private static String[] split(String rest, String form) {
-            String[] parts = rest.split(" ", 2);
+            String[] parts = rest.split(SPACES, 2);
             expect(parts.length == 2, "expected '" + form + "'");
             return parts;
         }

@@ -142,7 +142,7 @@ class PlanTextTest {
                 "ariadne-plan 1; ariadne-plan 2; plan line 1: expected 'ariadne-plan 1', found 'ariadne-plan 2'",
                 "seed -7; seed x; plan line 5: the seed must be a whole number, is 'x'",
                 "seed -7; sed -7; plan line 5: expected scenario, seed, knob, fault, op or end, found 'sed'",
-                "seed -7; # none; plan line 11: the seed is missing",
+                "seed -7; # none; plan line 10: the seed is missing",
                 "scenario storm; scenario a b; plan line 4: 'a b' is not a word of letters, digits, '.', '_' and '-'",
                 "node=1; node=1 node=2; plan line 7: node is given twice",
                 "node=1; nod=1; plan line 7: node is missing",
