@@ -62,6 +62,10 @@ final class CodeLocation {
         }
     }
 
+    boolean isDirectory() {
+        return url != null && url.getPath().endsWith("/");
+    }
+
     CodeSource codeSource() {
         return new CodeSource(url, (Certificate @Nullable []) null);
     }

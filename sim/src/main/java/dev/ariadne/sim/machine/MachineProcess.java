@@ -8,14 +8,17 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.hook.SignalHooks;
 import dev.ariadne.sim.hook.ThreadGroupHooks;
+import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.socket.Sockets;
+import dev.ariadne.sim.thread.ActivityRecorder;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.thread.ThreadOwner;
 import dev.ariadne.sim.thread.Threads;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Draws;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
@@ -38,6 +42,7 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     final ThreadedHost host;
     final Threads threads;
+    private final ActivityRecorder activities;
     private final Sockets sockets;
     private final MachineProgram program;
     private final Machine machine;
@@ -81,15 +86,17 @@ final class MachineProcess implements Booted, ThreadOwner {
                 host, this, machine.machines().monitors(), machine.machines().relay());
         body = machine.body();
         space = body.takeSpace(program.source());
-        sockets = new Sockets(host, machine.machines().names());
+        activities = new ActivityRecorder(host, this::isUserClass);
+        SimNetwork network = machine.machines().network();
+        sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));
         failures = new Failures(host, machine.name());
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
         properties = SystemProperties.of(body.command(), space.program().classPath(), machine.properties());
         environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
-        Output standard = new Output(host, "out", machine::printed);
-        Output errors = new Output(host, "err", machine::printed);
+        Output standard = new Output(host, "out", line -> printed("out", line));
+        Output errors = new Output(host, "err", line -> printed("err", line));
         out = standard.print();
         err = errors.print();
         files = new MachineFiles(machine, host, List.of(standard.handle(), standard.handle(), errors.handle()));
@@ -100,6 +107,23 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public String name() {
         return machine.name();
+    }
+
+    /** Returns whether a class is the user's own code: it comes from a directory, or from the same jar as the main class. */
+    private boolean isUserClass(String name) {
+        Optional<CodeLocation> location = locationOf(name);
+        return location.isPresent()
+                && (location.get().isDirectory()
+                        || location.equals(locationOf(body.command().get(0))));
+    }
+
+    private Optional<CodeLocation> locationOf(String className) {
+        return space.program().file(className.replace('.', '/')).map(ProgramSource.ClassFile::location);
+    }
+
+    private void printed(String stream, String line) {
+        activities.record(Activity.Kind.LOG, stream, line);
+        machine.printed(line);
     }
 
     // Life.
@@ -172,6 +196,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     public void exit(int status, boolean runsHooks) {
         if (exit == null) {
             exit = "exit " + status;
+            activities.record(Activity.Kind.EXIT, Integer.toString(status), "");
             List<Thread> hooks = runsHooks ? List.copyOf(shutdownHooks) : List.of();
             host.later(
                     0,
@@ -244,6 +269,9 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public boolean uncaught(SimThread thread, Throwable thrown) {
+        if (activities.isOn()) {
+            activities.uncaught(thread, Failures.chain(thrown), Failures.describe(thrown));
+        }
         if (thrown instanceof MainMethod.LaunchError) {
             failures.cannotLaunch(thrown);
             return false;

@@ -5,8 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.World;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,8 @@ public final class SimNetwork {
 
     private @Nullable Receiver[] receivers = new @Nullable Receiver[0];
 
+    private final List<IntConsumer> requestListeners = new ArrayList<>();
+
     public SimNetwork(World world) {
         this.world = world;
     }
@@ -52,6 +57,24 @@ public final class SimNetwork {
         checkEndpoint(endpoint);
         if (endpoint < receivers.length) {
             receivers[endpoint] = null;
+        }
+    }
+
+    /**
+     * Calls a listener with a machine's number whenever its program sends a request. A request is a datagram, or the first data that the
+     * program writes on a TCP connection after it has opened the connection or read from it. Writes on accepted connections are not requests.
+     *
+     * <p>The listener runs on the sending thread, just after the data was handed to the network stack. It may schedule events, but must not
+     * block or crash a process. Listening does not change the run's hash.
+     */
+    public void onRequest(IntConsumer listener) {
+        requestListeners.add(listener);
+    }
+
+    /** Notifies the listeners of {@link #onRequest}. */
+    public void requestSent(int machine) {
+        for (int i = 0; i < requestListeners.size(); i++) {
+            requestListeners.get(i).accept(machine);
         }
     }
 

@@ -48,6 +48,9 @@ abstract class Descriptor {
 
     void close() {}
 
+    /** Is called when a wait for the given bits of {@link NetCalls} has timed out. */
+    void timedOut(int bits) {}
+
     /** Returns how long {@link #close} should wait for {@link #isFlushed}. */
     long lingerMillis() {
         return 0;

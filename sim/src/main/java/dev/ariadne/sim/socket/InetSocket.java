@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A TCP or UDP socket. An IPv6 socket also handles IPv4 traffic. */
 abstract class InetSocket extends SocketDescriptor {
     final NetworkStack stack;
+    final Traffic traffic;
     final boolean isIpv6;
 
     /** The bound address, which is a wildcard until the socket is bound. */
@@ -21,9 +22,10 @@ abstract class InetSocket extends SocketDescriptor {
     @Nullable
     InetSocketAddress remote;
 
-    InetSocket(NetworkStack stack, boolean isTcp, boolean isIpv6) {
+    InetSocket(NetworkStack stack, Traffic traffic, boolean isTcp, boolean isIpv6) {
         super(isTcp);
         this.stack = stack;
+        this.traffic = traffic;
         this.isIpv6 = isIpv6;
         bound = isIpv6 ? IpAddress.ANY : IpAddress.ANY_IPV4;
     }

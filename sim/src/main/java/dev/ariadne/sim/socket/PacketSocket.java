@@ -29,8 +29,8 @@ final class PacketSocket extends InetSocket {
     /** The index of the interface on which multicasts are sent, or 0 for the default. */
     int multicastInterface;
 
-    PacketSocket(NetworkStack stack, boolean isIpv6) {
-        super(stack, false, isIpv6);
+    PacketSocket(NetworkStack stack, Traffic traffic, boolean isIpv6) {
+        super(stack, traffic, false, isIpv6);
     }
 
     @Override
@@ -99,6 +99,7 @@ final class PacketSocket extends InetSocket {
         } else {
             boundSocket().sendTo(new Endpoint(address, receiver.getPort()), data);
         }
+        traffic.datagramSent(new Endpoint(address, receiver.getPort()), data);
     }
 
     void changeGroup(GroupChange change, InetAddress address, int index, @Nullable InetAddress source)
@@ -116,10 +117,11 @@ final class PacketSocket extends InetSocket {
     @Nullable
     DatagramPacket receive() throws IOException {
         Datagram next = boundSocket().receive();
-        return next == null
-                ? null
-                : new DatagramPacket(
-                        next.data(), next.data().length, next.source().toSocketAddress());
+        if (next == null) {
+            return null;
+        }
+        traffic.datagramReceived(next.source(), next.data());
+        return new DatagramPacket(next.data(), next.data().length, next.source().toSocketAddress());
     }
 
     @Override

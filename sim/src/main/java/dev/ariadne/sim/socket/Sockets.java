@@ -12,6 +12,7 @@ import dev.ariadne.sim.stack.NetworkStack;
 import dev.ariadne.sim.stack.Ping;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
+import dev.ariadne.sim.world.ActivityLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -39,6 +40,7 @@ public final class Sockets extends NetCalls {
     private final Host host;
     private final NetworkStack stack;
     private final HostNames names;
+    private final Traffic traffic;
     private final InetAddress loopback = HostNames.loopback("localhost");
     private final TreeMap<String, UnixSocket> unixSockets = new TreeMap<>();
     private final TreeMap<Integer, Descriptor> open = new TreeMap<>();
@@ -51,6 +53,12 @@ public final class Sockets extends NetCalls {
     private long transfers;
 
     public Sockets(Host host, HostNames names) {
+        this(host, names, ActivityLog.OFF, () -> {});
+    }
+
+    /** @param onRequest runs whenever the process sends a request, as {@code SimNetwork.onRequest} defines it */
+    public Sockets(Host host, HostNames names, ActivityLog log, Runnable onRequest) {
+        traffic = new Traffic(host.id(), names, log, onRequest);
         this.host = host;
         this.names = names;
         stack = NetworkStack.forMachine(host, names::numbers);
@@ -122,7 +130,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public int socket(boolean isStream, boolean isIpv6) {
-        return add(isStream ? new StreamSocket(stack, isIpv6) : new PacketSocket(stack, isIpv6));
+        return add(isStream ? new StreamSocket(stack, traffic, isIpv6) : new PacketSocket(stack, traffic, isIpv6));
     }
 
     @Override
@@ -366,6 +374,9 @@ public final class Sockets extends NetCalls {
             int ready = awaited.readyNow() & (bits | ERROR | HANG_UP);
             if (ready != 0 || !await(awaited, until)) {
                 awaited.polling.polled(ready != 0);
+                if (ready == 0 && millis > 0) {
+                    awaited.timedOut(bits);
+                }
                 return ready;
             }
         }

@@ -24,8 +24,11 @@ final class StreamSocket extends InetSocket {
     private @Nullable TcpListener listener;
     private @Nullable TcpConnection connection;
 
-    StreamSocket(NetworkStack stack, boolean isIpv6) {
-        super(stack, true, isIpv6);
+    /** Observes the connection, if there is one. */
+    private Traffic.@Nullable Connection observer;
+
+    StreamSocket(NetworkStack stack, Traffic traffic, boolean isIpv6) {
+        super(stack, traffic, true, isIpv6);
     }
 
     @Override
@@ -61,12 +64,13 @@ final class StreamSocket extends InetSocket {
         if (toPort == 0) {
             throw new ConnectException("Connection refused");
         }
-        use(boundPort().connectTo(new Endpoint(to, toPort)), new InetSocketAddress(address, toPort));
+        use(boundPort().connectTo(new Endpoint(to, toPort)), new InetSocketAddress(address, toPort), true);
         return false;
     }
 
-    private void use(TcpConnection made, InetSocketAddress to) {
+    private void use(TcpConnection made, InetSocketAddress to, boolean isOutgoing) {
         connection = made;
+        observer = traffic.connection(made.localEndpoint(), made.remoteEndpoint(), isOutgoing);
         remote = to;
         made.onChange(this::changed);
         options.connected();
@@ -75,7 +79,27 @@ final class StreamSocket extends InetSocket {
 
     @Override
     boolean finishConnect() throws ConnectException {
-        return connection != null && connection.finishConnect();
+        try {
+            return connection != null && connection.finishConnect();
+        } catch (ConnectException e) {
+            throw failed(e);
+        }
+    }
+
+    private Traffic.Connection observer() {
+        return Objects.requireNonNull(observer);
+    }
+
+    private <E extends IOException> E failed(E failure) {
+        observer().ended(String.valueOf(failure.getMessage()));
+        return failure;
+    }
+
+    @Override
+    void timedOut(int bits) {
+        if (connection != null) {
+            observer().timedOut(!connection.isConnected() ? "connect" : (bits & NetCalls.IN) != 0 ? "read" : "write");
+        }
     }
 
     @Override
@@ -88,9 +112,9 @@ final class StreamSocket extends InetSocket {
         if (accepted == null) {
             return null;
         }
-        StreamSocket socket = new StreamSocket(stack, isIpv6);
+        StreamSocket socket = new StreamSocket(stack, traffic, isIpv6);
         socket.options.inherit(options);
-        socket.use(accepted, accepted.remoteEndpoint().toSocketAddress());
+        socket.use(accepted, accepted.remoteEndpoint().toSocketAddress(), false);
         return socket;
     }
 
@@ -111,7 +135,13 @@ final class StreamSocket extends InetSocket {
             throw new IOException("Transport endpoint is not connected");
         }
         byte[] data = new byte[Math.min(most, Math.max(1, connection.available()))];
-        int count = connection.read(data, 0, data.length);
+        int count;
+        try {
+            count = connection.read(data, 0, data.length);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        observer().received(data, count);
         return count == 0 ? null : Arrays.copyOf(data, Math.max(0, count));
     }
 
@@ -121,9 +151,11 @@ final class StreamSocket extends InetSocket {
             throw new IOException("Broken pipe");
         }
         try {
-            return connection.write(data, 0, data.length);
+            int count = connection.write(data, 0, data.length);
+            observer().sent(data, count);
+            return count;
         } catch (SocketException e) {
-            throw new IOException(e.getMessage(), e); // as the JDK has it for channels
+            throw failed(new IOException(e.getMessage(), e)); // as the JDK has it for channels
         }
     }
 
@@ -197,6 +229,7 @@ final class StreamSocket extends InetSocket {
                 port.close();
             }
         } else {
+            observer().closed();
             connection.close();
         }
     }

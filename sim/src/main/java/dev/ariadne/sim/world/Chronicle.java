@@ -52,6 +52,8 @@ public final class Chronicle {
 
     private int leftOut;
 
+    private final List<Activity> activities = new ArrayList<>();
+
     /** Hears of every event as it happens; null where nobody wants to. */
     private @Nullable Consumer<Event> listener;
 
@@ -76,6 +78,19 @@ public final class Chronicle {
     /** In the order in which they were told, which is that of time but for calls of disks: those come at the end of their job. */
     public List<Event> events() {
         return Collections.unmodifiableList(events);
+    }
+
+    /** Returns what the programs on machines did, in the order in which they began it. Empty for a run without machines. */
+    public List<Activity> activities() {
+        return Collections.unmodifiableList(activities);
+    }
+
+    void add(Activity activity) {
+        if (activities.size() < eventsMax) {
+            activities.add(activity);
+        } else {
+            leftOut++;
+        }
     }
 
     /** Has somebody hear of every event from now on, in the middle of the code that did it. */

@@ -160,6 +160,35 @@ public final class Trace {
         }
     }
 
+    /** Returns whether the trace has a {@link Chronicle}, which keeps {@link Activity activities}. */
+    public boolean keepsActivities() {
+        return chronicle != null;
+    }
+
+    /** Adds an activity to the chronicle, if there is one, without changing the hash. See {@link Activity} for the parameters. */
+    public void add(
+            long time,
+            int machine,
+            Origin origin,
+            Activity.Kind kind,
+            String target,
+            int peer,
+            long id,
+            long position,
+            long bytes,
+            String text) {
+        if (chronicle == null) {
+            return;
+        }
+        int number = chronicle.activities().size() + 1;
+        Activity activity = new Activity(number, time, machine, origin, kind, target, peer, id, position, bytes, text);
+        chronicle.add(activity);
+        if (sink != null && kind != Activity.Kind.LOG) { // a log line is already in the trace as a record
+            String where = origin.equals(Origin.NONE) ? "" : "  at " + origin;
+            print(time, "program", machine, machine, activity.description() + where);
+        }
+    }
+
     /** The event that brings about whatever happens now, for {@link #continueFrom}; zero where nobody keeps a chronicle. */
     public int cause() {
         return chronicle == null ? 0 : chronicle.cause();
@@ -188,6 +217,10 @@ public final class Trace {
         if (chronicle != null) {
             chronicle.tell(time, kind, subject, object, text);
         }
+        print(time, kind, subject, object, text);
+    }
+
+    private void print(long time, String kind, long subject, long object, String text) {
         if (sink != null) {
             String who = subject == object ? Long.toString(subject) : subject + ">" + object;
             sink.accept(String.format(

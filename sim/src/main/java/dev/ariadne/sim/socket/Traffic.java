@@ -1,0 +1,124 @@
+package dev.ariadne.sim.socket;
+
+import dev.ariadne.sim.stack.Endpoint;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.ActivityLog;
+import java.nio.ByteBuffer;
+
+/** Observes the TCP and UDP traffic of one process. It reports requests in every run, and records activities in traced runs. */
+final class Traffic {
+    private final int host;
+    private final HostNames names;
+    private final ActivityLog log;
+    private final Runnable onRequest;
+
+    Traffic(int host, HostNames names, ActivityLog log, Runnable onRequest) {
+        this.host = host;
+        this.names = names;
+        this.log = log;
+        this.onRequest = onRequest;
+    }
+
+    void datagramSent(Endpoint to, byte[] data) {
+        datagram(Kind.REQUEST, to, data);
+        SimThread.simulate(onRequest);
+    }
+
+    void datagramReceived(Endpoint from, byte[] data) {
+        datagram(Kind.RECEIVE, from, data);
+    }
+
+    private void datagram(Kind kind, Endpoint remote, byte[] data) {
+        record(kind, remote, 0, 0, data, data.length);
+    }
+
+    private void record(Kind kind, Endpoint remote, long id, long position, byte[] data, int length) {
+        if (log.isOn()) {
+            SimThread.simulate(() -> {
+                String excerpt = ActivityLog.excerpt(ByteBuffer.wrap(data, 0, length));
+                log.record(kind, name(remote), machine(remote), id, position, length, excerpt);
+            });
+        }
+    }
+
+    private String name(Endpoint remote) {
+        String name = names.name(remote.address().toInetAddress());
+        return (name == null ? remote.address().toInetAddress().getHostAddress() : name) + ":" + remote.port();
+    }
+
+    private int machine(Endpoint endpoint) {
+        return endpoint.address().isLoopback()
+                ? host
+                : Math.max(0, endpoint.address().host());
+    }
+
+    /** Starts to observe a connection that this process has opened or accepted. */
+    Connection connection(Endpoint local, Endpoint remote, boolean isOutgoing) {
+        Connection connection = new Connection(local, remote, isOutgoing);
+        connection.note(isOutgoing ? Kind.CONNECT : Kind.ACCEPT, "");
+        return connection;
+    }
+
+    /** This process's end of a TCP connection. */
+    final class Connection {
+        private final Endpoint remote;
+        private final boolean isOutgoing;
+        private final long id;
+        private long sent;
+        private long received;
+        private boolean isInRequest;
+        private boolean hasEnded;
+
+        private Connection(Endpoint local, Endpoint remote, boolean isOutgoing) {
+            this.remote = remote;
+            this.isOutgoing = isOutgoing;
+            long here = (long) host << 16 | local.port();
+            long there = (long) machine(remote) << 16 | remote.port();
+            id = isOutgoing ? here << 32 | there : there << 32 | here;
+        }
+
+        void sent(byte[] data, int length) {
+            if (length > 0) {
+                record(isOutgoing ? Kind.REQUEST : Kind.RESPONSE, remote, id, sent, data, length);
+                sent += length;
+                if (isOutgoing && !isInRequest) {
+                    isInRequest = true;
+                    SimThread.simulate(onRequest);
+                }
+            }
+        }
+
+        /** @param length the number of bytes read, or -1 at the end of the stream */
+        void received(byte[] data, int length) {
+            if (length > 0) {
+                record(Kind.RECEIVE, remote, id, received, data, length);
+                received += length;
+                isInRequest = false;
+            } else if (length < 0) {
+                ended("end of stream");
+            }
+        }
+
+        void ended(String reason) {
+            if (!hasEnded) {
+                hasEnded = true;
+                note(Kind.DISCONNECT, reason);
+            }
+        }
+
+        void timedOut(String operation) {
+            note(Kind.TIMEOUT, operation);
+        }
+
+        void closed() {
+            note(Kind.CLOSE, "");
+        }
+
+        private void note(Kind kind, String text) {
+            if (log.isOn()) {
+                SimThread.simulate(() -> log.record(kind, name(remote), machine(remote), id, received, 0, text));
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.ariadne.sim.story;
+
+import dev.ariadne.sim.world.Activity;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A likely cause of a failure, in the program's terms.
+ *
+ * @param machine the number of the machine on which it happened
+ * @param time nanoseconds of simulated time
+ * @param summary one sentence that says what happened
+ * @param details a few lines of evidence, with source lines
+ * @param activities the activities that the text refers to, in the order in which they happened
+ * @param score the strength of the evidence, comparable only within one run
+ */
+public record Cause(
+        Kind kind, int machine, long time, String summary, List<String> details, List<Activity> activities, int score) {
+    /** The kinds of causes that {@link Causes} recognizes. */
+    public enum Kind {
+        UNSYNCED_DATA,
+        UNSYNCED_RENAME,
+        UNSYNCED_CREATION,
+        UNFLUSHED_BUFFER,
+        LOST_RESPONSE,
+        TIMEOUT,
+        PAUSE,
+        PROCESS_DEATH,
+        DEADLOCK,
+    }
+
+    public Cause {
+        details = List.copyOf(details);
+        activities = List.copyOf(activities);
+    }
+
+    /** Returns the summary, followed by the details indented by two spaces. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of(summary));
+        details.forEach(detail -> lines.add("  " + detail));
+        return lines;
+    }
+}

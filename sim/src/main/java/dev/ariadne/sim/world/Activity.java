@@ -1,0 +1,112 @@
+package dev.ariadne.sim.world;
+
+/**
+ * One thing that the program on a machine did or suffered, in the program's own terms. A {@link Chronicle} keeps activities in addition to
+ * the simulator's {@link Event}s. They are not part of the run's hash.
+ *
+ * @param number the position among the run's activities, from 1
+ * @param time nanoseconds of simulated time; for a file operation, the time at which it completes
+ * @param machine the machine's number
+ * @param target a file's path, the remote {@code host:port}, or another subject that the {@link Kind} names
+ * @param peer the number of the other machine of a network activity; otherwise 0
+ * @param id identifies a file on its machine across renames, or a connection on both of its ends; otherwise 0
+ * @param position the offset of the data in the file or in the stream
+ * @param bytes the length of the data
+ * @param text a short printable excerpt of the data, or other text that the {@link Kind} names
+ */
+public record Activity(
+        int number,
+        long time,
+        int machine,
+        Origin origin,
+        Kind kind,
+        String target,
+        int peer,
+        long id,
+        long position,
+        long bytes,
+        String text) {
+
+    /** The groups of activities. */
+    public enum Category {
+        FILE,
+        NETWORK,
+        LOG,
+        THREAD,
+        PROCESS,
+    }
+
+    /** The kinds of activities. */
+    public enum Kind {
+        /** Creates a file or a directory. */
+        CREATE(Category.FILE, "create"),
+        /** Opens a file for reading or lists a directory, or tries to. */
+        READ(Category.FILE, "read"),
+        WRITE(Category.FILE, "write"),
+        /** Sets a file's length to {@code position}. */
+        TRUNCATE(Category.FILE, "truncate"),
+        /** Maps a file for writing. Stores to the mapping are not recorded. */
+        MAP(Category.FILE, "map"),
+        /** Syncs a file or a directory. */
+        SYNC(Category.FILE, "sync"),
+        /** The text is the new path. */
+        RENAME(Category.FILE, "rename"),
+        DELETE(Category.FILE, "delete"),
+        /** A power loss discarded data of a file. The excerpt shows the first lost bytes. */
+        LOST_DATA(Category.FILE, "lost unsynced data of"),
+        /** After a power loss, the path no longer names the file {@code id}. */
+        LOST_NAME(Category.FILE, "lost the directory entry"),
+        /** The process ended with data for a file in a buffer of its own. The text is an excerpt. */
+        LOST_BUFFER(Category.FILE, "lost buffered data of"),
+        CONNECT(Category.NETWORK, "connect to"),
+        ACCEPT(Category.NETWORK, "accept from"),
+        /** Sends a datagram, or data on a connection that this machine opened. One request can take several writes. */
+        REQUEST(Category.NETWORK, "request to"),
+        /** Sends data on a connection that this machine accepted. */
+        RESPONSE(Category.NETWORK, "response to"),
+        RECEIVE(Category.NETWORK, "receive from"),
+        /** A socket call throws, or reads the end of the stream. The text is the reason, such as "Connection reset". */
+        DISCONNECT(Category.NETWORK, "connection ended with"),
+        CLOSE(Category.NETWORK, "close connection to"),
+        /** A wait for a socket or a future times out. The text is the operation, such as "read". */
+        TIMEOUT(Category.NETWORK, "timeout waiting for"),
+        /** Prints a line. The target is {@code out} or {@code err}, and the text is the whole line. */
+        LOG(Category.LOG, "log"),
+        /** A thread resumes after a pause. The origin is where it had last read the clock, and the position is when. */
+        STALE_CLOCK(Category.THREAD, "clock last read before the pause"),
+        /** A deadlocked thread waits for the target lock. The text is the name of the thread that holds it, if any. */
+        LOCK_WAIT(Category.THREAD, "wait for lock"),
+        /** A deadlocked thread holds the target lock. The origin is where it took the lock. */
+        LOCK_HELD(Category.THREAD, "hold lock"),
+        /** A thread ends with an exception, which the text describes. The origin is where it was thrown. */
+        UNCAUGHT(Category.PROCESS, "uncaught exception"),
+        /** The process begins to exit. The target is the exit status. */
+        EXIT(Category.PROCESS, "exit with status");
+
+        private final Category category;
+        private final String phrase;
+
+        Kind(Category category, String phrase) {
+            this.category = category;
+            this.phrase = phrase;
+        }
+
+        public Category category() {
+            return category;
+        }
+    }
+
+    /** Describes the activity without its time, machine and origin, such as {@code write notes.txt, 7 bytes: "note 1\n"}. */
+    public String description() {
+        if (kind == Kind.LOG) {
+            return text;
+        }
+        String start = target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
+        if (kind == Kind.RENAME) {
+            return start + " to " + text;
+        } else if (bytes > 0) {
+            return start + ", " + bytes + (bytes == 1 ? " byte" : " bytes") + (text.isEmpty() ? "" : ": \"" + text + "\"");
+        }
+        return text.isEmpty() ? start : start + ": " + text;
+    }
+}
