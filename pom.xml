@@ -23,7 +23,7 @@
       <name>The maintainers of Ariadne</name>
     </developer>
   </developers>
-  <!-- `url` and `scm`, which Maven Central asks for, belong here as soon as the sources have a public address. -->
+  <!-- Maven Central requires `url` and `scm`. Add them once the sources have a public address. -->
 
   <modules>
     <module>bom</module>
@@ -43,6 +43,11 @@
     <spotless.check.skip>true</spotless.check.skip>
     <tests.run/>
     <tests.left.out>live</tests.left.out>
+    <!-- Whether tests tagged `sampled` run all of their cases, or only a sample. -->
+    <tests.full>false</tests.full>
+    <!-- Print only failures and totals. The output of each class goes to target/surefire-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
 
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
@@ -68,7 +73,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
 
-    <!-- Recorded histories with known verdicts; tests that read them skip, saying so, where the directory is absent. -->
+    <!-- Recorded histories with known verdicts. Tests that read them are skipped if the directory is absent. -->
     <checker.histories>${maven.multiModuleProjectDirectory}/../shared/data/histories</checker.histories>
   </properties>
 
@@ -341,7 +346,7 @@
                 </requireJavaVersion>
                 <bannedDependencies>
                   <excludes>
-                    <!-- later versions changed their terms -->
+                    <!-- Later versions have different terms of use. -->
                     <exclude>net.jqwik:*:[1.10,)</exclude>
                   </excludes>
                 </bannedDependencies>
@@ -390,7 +395,7 @@
           <groups>${tests.run}</groups>
           <excludedGroups>${tests.left.out}</excludedGroups>
           <runOrder>alphabetical</runOrder>
-          <!-- JVMs that end before what is compiled with more care has paid for itself -->
+          <!-- Test JVMs exit before the optimizing compiler would pay off. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
           <properties>
             <configurationParameters>
@@ -402,7 +407,8 @@
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <checker.histories>${checker.histories}</checker.histories>
-            <!-- from where relative paths count that a user gives a test -->
+            <tests.full>${tests.full}</tests.full>
+            <!-- The base of relative paths that a user passes to a test. -->
             <ariadne.top>${maven.multiModuleProjectDirectory}</ariadne.top>
           </systemPropertyVariables>
         </configuration>
@@ -412,7 +418,7 @@
 
   <profiles>
     <profile>
-      <!-- `-Dlint` compiles with the linters, which take three times as long as all else. -->
+      <!-- `-Dlint` runs the formatter and the linters, which make compilation four times slower. -->
       <id>lint</id>
       <activation>
         <property>
@@ -468,7 +474,22 @@
       </build>
     </profile>
     <profile>
-      <!-- `-Dlive` runs the tests that take processes, browsers, real time or large programs, and no others. -->
+      <!-- Tests that are selected with `-Dtest` run in full whatever their tags, and print to the console. -->
+      <id>selected</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.left.out>none</tests.left.out>
+        <tests.full>true</tests.full>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <surefire.printSummary>true</surefire.printSummary>
+      </properties>
+    </profile>
+    <profile>
+      <!-- `-Dlive` runs the tests that need processes, browsers, the real clock or many seeds, and all cases of the sampled tests. -->
       <id>live</id>
       <activation>
         <property>
@@ -476,8 +497,10 @@
         </property>
       </activation>
       <properties>
-        <tests.run>live</tests.run>
+        <tests.run>live,sampled</tests.run>
         <tests.left.out>none</tests.left.out>
+        <tests.full>true</tests.full>
+        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <profile>
@@ -505,7 +528,7 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
-              <!-- Sources without a module-info are documented as they are compiled, and nothing is asked of the network. -->
+              <!-- The sources have no module-info, and the build must not use the network. -->
               <legacyMode>true</legacyMode>
               <detectJavaApiLink>false</detectJavaApiLink>
               <detectOfflineLinks>false</detectOfflineLinks>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.ariadne.scenarios</module.name>
+    <microraft.log>off</microraft.log>
   </properties>
 
   <dependencies>
@@ -51,7 +52,7 @@
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- runs unmodified on simulated machines -->
+    <!-- Tests run these libraries unmodified on simulated machines. -->
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -69,9 +70,24 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- MicroRaft logs several thousand lines for each seed. -->
+            <org.slf4j.simpleLogger.log.io.microraft>${microraft.log}</org.slf4j.simpleLogger.log.io.microraft>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
-      <!-- Without tests, as when the launcher builds, there is no such jar to ask for. -->
+      <!-- The test jar does not exist when tests are skipped, as in the launcher's build. -->
       <id>contracts</id>
       <activation>
         <property>
@@ -99,7 +115,7 @@
             <configuration>
               <finalName>ariadne-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
-              <!-- for people, not for builds -->
+              <!-- The archive is not a Maven artifact. -->
               <attach>false</attach>
               <descriptors>
                 <descriptor>src/archive/archive.xml</descriptor>

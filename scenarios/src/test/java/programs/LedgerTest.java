@@ -5,13 +5,24 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** A server with a thread for each connection and a write-ahead file, under faults of every kind that it is made for. */
 class LedgerTest {
     private static final long FAULTS_NANOS = 3_000_000_000L;
 
-    @SimTest(seeds = 10)
+    @SimTest(seeds = 3)
     void what_was_acknowledged_stays(Sim sim) {
+        run(sim);
+    }
+
+    @SimTest(from = 4, seeds = 7)
+    @Tag("live")
+    void acknowledged_additions_survive_in_more_seeds(Sim sim) {
+        run(sim);
+    }
+
+    private static void run(Sim sim) {
         sim.machine("server").main(LedgerServer.class.getName(), "4000", "/ledger");
         sim.faults(FaultLimits.upTo(FAULTS_NANOS)
                 .only(

@@ -18,8 +18,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** MicroRaft under random faults, with nothing in it that knows of its bugs; {@link RaftGroup} says how to leave one in. */
+@Tag("live")
 class RaftSearchTest {
     private static final int CLIENTS = 12;
     private static final Duration FAULTS = Duration.ofSeconds(30);

@@ -16,12 +16,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two places and what is said between them: this test listens at the second one and calls as the first. */
 @Timeout(30)
+@Tag("live")
 class FaultProxyTest {
     private static final int SILENCE_MILLIS = 200;
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ class WrongClockTest {
 
     @Test
     @Timeout(60)
+    @Tag("live")
     void a_node_goes_by_it(@TempDir Path directory) throws Exception {
         try (LiveCluster cluster = new LiveCluster(directory, 1, Sluggish.class.getName())) {
             WrongClock.Ruler ruler = cluster.ruler(1);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the simulation must be able to do to a cluster: were it kinder than it says, no seed would fail, and none would say anything. */
@@ -54,6 +55,7 @@ class CapabilityTest {
     }
 
     @Test
+    @Tag("live")
     void while_a_core_is_well_nobody_else_is() {
         List<List<String>> stories = new ArrayList<>();
         for (long seed = 1; stories.size() < 3 && seed <= 60; seed++) {

@@ -14,15 +14,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 class DeterminismTest {
-    private static final int SEEDS = 6;
+    private static final int SEEDS = Boolean.getBoolean("tests.full") ? 6 : 2;
 
     @Test
+    @Tag("live")
     void another_jvm_sees_the_same(@TempDir Path directory) throws Exception {
         Path hashes = directory.resolve("hashes");
         Process other = new ProcessBuilder(

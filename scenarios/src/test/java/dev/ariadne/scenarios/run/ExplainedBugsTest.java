@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class ExplainedBugsTest {
         segments-sorted-as-text | Recovery       | recovery would say; syncs wal-9
         outdated-leader-ignored | Liveness       | no agreement among the nodes; CANDIDATE in term 3; all faults end
         """)
+    @Tag("live")
     void a_failure_names_its_cause(String bug, String oracle, String causes) throws Exception {
         Path page = folder.resolve("page.html");
         String said;
@@ -71,6 +73,7 @@ class ExplainedBugsTest {
     }
 
     @Test
+    @Tag("live")
     void the_bug_and_the_seed_of_the_docs_go_together() throws Exception {
         Matcher example = Pattern.compile(
                         "git apply scenarios/bugs/(.*)\\.patch\\s+./ariadne (replay \\S+ --seed \\d+) ")

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the declared drift of clocks is good for: the same runs, with and without it. */
+/** Runs the same seeds with and without the declared margin for clock drift. */
+@Tag("live")
 class LeaseTest {
     private static final int SEEDS = 30;
 
     @SimTest(seeds = SEEDS)
     void within_the_declared_drift_no_read_under_a_lease_is_stale(Sim sim) {
-        SimScenario.play(Scenario.LEASES, sim);
+        ScenarioTest.play(Scenario.LEASES, sim);
     }
 
     @Test

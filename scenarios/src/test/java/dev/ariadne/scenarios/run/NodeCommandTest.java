@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -70,6 +71,7 @@ class NodeCommandTest {
     }
 
     @Test
+    @Tag("live")
     void as_a_process_it_stops_when_told_to_and_refuses_a_damaged_log() throws Exception {
         try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
             Process node = cluster.start(1);
@@ -99,6 +101,7 @@ class NodeCommandTest {
     }
 
     @Test
+    @Tag("live")
     void as_a_process_it_shuts_down_on_sigterm_and_exits_with_0() throws Exception {
         try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
             Process node = cluster.start(1);

@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProofTest {
@@ -118,6 +119,7 @@ class ProofTest {
     }
 
     @Test
+    @Tag("live")
     void another_jvm_tells_the_same_story() throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         try (Twin here = ProveCommand.here(Scenario.SWARM);

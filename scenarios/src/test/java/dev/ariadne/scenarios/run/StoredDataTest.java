@@ -26,11 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The commands that look at what a node has stored: wal, snapshot, backup and restore. */
+@Tag("live")
 class StoredDataTest {
     private static final int DAMAGED = 1;
     private static final int USAGE = 2;

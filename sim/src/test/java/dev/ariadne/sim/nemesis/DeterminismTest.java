@@ -6,6 +6,7 @@ import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeterminismTest {
@@ -41,6 +42,7 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("live")
     void jobs_may_run_early_or_late_within_their_hand_off() {
         for (long seed :
                 LongStream.concat(LongStream.range(0, 15), LongStream.of(45)).toArray()) {
