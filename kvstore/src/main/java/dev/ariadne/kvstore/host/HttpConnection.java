@@ -3,7 +3,6 @@ package dev.ariadne.kvstore.host;
 import dev.ariadne.kvstore.host.RequestReader.Request;
 import dev.ariadne.kvstore.host.RequestReader.Step;
 import dev.ariadne.raft.log.Bytes;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,7 +14,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +36,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final long CHECK_MILLIS = 500;
 
-    /** Enough for the longest method, a host and the first part of a path. */
-    private static final int OPENING_MAX = 300;
+    /** How long a rejected connection waits for its first request, whose target determines the format of the error response. */
+    private static final long REJECTION_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -75,6 +73,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final Shared shared;
     private final HttpLimits limits;
 
+    private final RequestDecoder decoder;
     private final RequestReader reader;
     private final Deque<Request> waiting = new ArrayDeque<>();
     private Phase phase = Phase.READING;
@@ -82,15 +81,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** When the phase began, by the monotonic clock. */
     private long phaseSince = System.nanoTime();
 
-    /** Whether a part of a request is here, and since when. */
-    private boolean partial;
-
-    private long partialSince;
-
-    /** How that request begins, which says in what form it is answered if its head never arrives. */
-    private final byte[] opening = new byte[OPENING_MAX];
-
-    private int openingLength;
+    /** The error that the first request gets because the connection as a whole is rejected; null if the connection is accepted. */
+    private @Nullable HttpAnswer connectionRejection;
 
     /** The last answer, to who cannot go on; null while all is well. Whatever comes after it is thrown away. */
     private @Nullable HttpAnswer refusal;
@@ -109,31 +101,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     HttpConnection(Shared shared, @Nullable SslHandler tls) {
         this.shared = shared;
         this.limits = shared.limits;
+        this.decoder = new RequestDecoder(shared.limits);
         this.reader = new RequestReader(shared.access, shared.limits, shared.bodyBytes, tls);
     }
 
-    /** Stands before the codec, and notes when the first byte of a request comes: the codec tells only of whole heads. */
-    ChannelInboundHandlerAdapter watch() {
-        return new ChannelInboundHandlerAdapter() {
-            @Override
-            public void channelRead(ChannelHandlerContext context, Object message) {
-                if (refusal != null) {
-                    ReferenceCountUtil.release(message);
-                    return;
-                }
-                if (!partial) {
-                    partial = true;
-                    partialSince = System.nanoTime();
-                    openingLength = 0;
-                }
-                if (openingLength < OPENING_MAX && message instanceof ByteBuf bytes) {
-                    int length = Math.min(bytes.readableBytes(), OPENING_MAX - openingLength);
-                    bytes.getBytes(bytes.readerIndex(), opening, openingLength, length);
-                    openingLength += length;
-                }
-                context.fireChannelRead(message);
-            }
-        };
+    /** Returns the handler that must precede this one in the pipeline. */
+    RequestDecoder decoder() {
+        return decoder;
     }
 
     @Override
@@ -144,10 +118,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (connections > 2 * limits.connectionsMax()) {
             close(context); // not even a word for so many
         } else if (connections > limits.connectionsMax()) {
-            refuse(
-                    context,
-                    HttpAnswer.line(503, "there are " + limits.connectionsMax() + " connections already")
-                            .with("Retry-After", "1"));
+            connectionRejection = HttpAnswer.line(503, "there are " + limits.connectionsMax() + " connections already")
+                    .with("Retry-After", "1");
         }
     }
 
@@ -179,7 +151,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 close(context);
             }
         } else if (event instanceof HttpAnswer objection) {
-            refuse(context, objection);
+            connectionRejection = objection;
         }
     }
 
@@ -187,6 +159,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
             if (refusal == null && message instanceof HttpRequest begun) {
+                if (connectionRejection != null) {
+                    refuse(context, RequestReader.formatError(begun.uri(), connectionRejection));
+                    return;
+                }
                 take(context, reader.begin(begun));
                 if (refusal == null && HttpUtil.is100ContinueExpected(begun)) {
                     var unused = context.writeAndFlush(HttpResponses.goAhead(context.alloc()));
@@ -204,7 +180,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (step.objection() != null) {
             refuse(context, step.objection());
         } else if (step.request() != null) {
-            partial = false;
             waiting.add(step.request());
             if (waiting.size() >= limits.pipelinedMax()) {
                 context.channel().config().setAutoRead(false);
@@ -303,7 +278,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void goOn(ChannelHandlerContext context) {
         turn(Phase.READING);
-        partialSince = phaseSince;
         if (!context.channel().config().isAutoRead() && waiting.size() < limits.pipelinedMax()) {
             context.channel().config().setAutoRead(true);
         }
@@ -313,6 +287,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Reads no more, and gives this answer after those to the requests before. */
     private void refuse(ChannelHandlerContext context, HttpAnswer answer) {
         refusal = answer;
+        decoder.discardInput();
         next(context);
     }
 
@@ -342,19 +317,25 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void check(ChannelHandlerContext context) {
         long now = System.nanoTime();
         switch (phase) {
-            case READING -> {
-                if (partial && now - partialSince > limits.requestNanos()) {
-                    String begun = new String(opening, 0, openingLength, StandardCharsets.ISO_8859_1);
-                    refuse(
-                            context,
-                            reader.inFormOfBegun(begun, HttpAnswer.line(408, "the request took too long to arrive")));
-                } else if (!partial && now - phaseSince > limits.idleNanos()) {
-                    close(context);
-                }
-            }
+            case READING -> checkReading(context, now);
             case WORKING -> {}
             case WRITING -> closeIf(context, now - phaseSince > limits.answerNanos());
             case DRAINING -> closeIf(context, now - phaseSince > DRAIN_NANOS);
+        }
+    }
+
+    private void checkReading(ChannelHandlerContext context, long now) {
+        long readingNanos = now - phaseSince;
+        if (connectionRejection != null) {
+            if (readingNanos > REJECTION_WAIT_NANOS) {
+                refuse(context, RequestReader.formatError(decoder.targetPrefix(), connectionRejection));
+            }
+        } else if (!decoder.hasPartialRequest()) {
+            closeIf(context, readingNanos > limits.idleNanos());
+        } else if (Math.min(readingNanos, now - decoder.requestStartNanos()) > limits.requestNanos()) {
+            // The time that the server spent on earlier requests does not count against a pipelined request.
+            HttpAnswer timeout = HttpAnswer.line(408, "the request took too long to arrive");
+            refuse(context, RequestReader.formatError(decoder.targetPrefix(), timeout));
         }
     }
 

@@ -11,9 +11,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpMessage;
-import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -121,27 +118,9 @@ final class HttpFront implements Closeable {
     }
 
     /** Puts between bytes and the store what makes requests of them. */
-    static <C extends Channel> C pipeline(C channel, HttpConnection connection, HttpLimits limits) {
-        channel.pipeline()
-                .addLast(connection.watch())
-                .addLast(new Decoder(new HttpDecoderConfig()
-                        .setMaxInitialLineLength(limits.lineBytesMax())
-                        .setMaxHeaderSize(limits.headersBytesMax())
-                        .setValidateHeaders(true)))
-                .addLast(connection);
+    static <C extends Channel> C pipeline(C channel, HttpConnection connection) {
+        channel.pipeline().addLast(connection.decoder(), connection);
         return channel;
-    }
-
-    /** Refuses a body of which two lengths are given: what follows would be one request to some, and a part of the body to others. */
-    private static final class Decoder extends HttpRequestDecoder {
-        Decoder(HttpDecoderConfig config) {
-            super(config);
-        }
-
-        @Override
-        protected void handleTransferEncodingChunkedWithContentLength(HttpMessage message) {
-            throw new IllegalArgumentException("it has a length and comes in chunks");
-        }
     }
 
     /** What is between a connection and HTTP; null for nothing. */
@@ -169,7 +148,7 @@ final class HttpFront implements Closeable {
             if (tls != null) {
                 channel.pipeline().addLast(plain, tls);
             }
-            pipeline(channel, new HttpConnection(started, tls), limits);
+            pipeline(channel, new HttpConnection(started, tls));
         }
     }
 }

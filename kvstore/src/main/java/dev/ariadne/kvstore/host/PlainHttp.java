@@ -5,7 +5,6 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,12 +35,9 @@ final class PlainHttp extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes && bytes.isReadable()) {
             if (Character.isLetter(bytes.getByte(bytes.readerIndex()))) {
-                ReferenceCountUtil.release(message);
                 context.pipeline().remove(SslHandler.class);
                 complain(context);
                 context.fireUserEventTriggered(ANSWER);
-                context.pipeline().remove(this);
-                return;
             }
             context.pipeline().remove(this);
         }

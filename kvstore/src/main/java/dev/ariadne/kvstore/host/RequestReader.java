@@ -91,17 +91,12 @@ final class RequestReader {
     }
 
     /**
-     * An answer to who has begun a request, in the form that belongs to it.
+     * Returns an error response as JSON if the target is under {@code /v1/}, and unchanged otherwise.
      *
-     * @param opening how the request begins, for when its head has not arrived
+     * @param sentTarget the request target as the client sent it; may be truncated or malformed
      */
-    HttpAnswer inFormOfBegun(String opening, HttpAnswer answer) {
-        if (head != null) {
-            return HttpApi.inFormOf(target, answer);
-        }
-        String[] words = opening.split("[ \r\n]", 3);
-        String known = words.length < 2 ? null : target(words[1]);
-        return known == null ? answer : HttpApi.inFormOf(known, answer);
+    static HttpAnswer formatError(String sentTarget, HttpAnswer error) {
+        return HttpApi.inFormOf(withoutAuthority(sentTarget), error);
     }
 
     /** Takes a piece of the body of the request that was begun. */
@@ -139,8 +134,7 @@ final class RequestReader {
     }
 
     private static Step refused(HttpRequest begun, HttpAnswer objection) {
-        String known = target(begun.uri());
-        return new Step(null, known == null ? objection : HttpApi.inFormOf(known, objection));
+        return new Step(null, formatError(begun.uri(), objection));
     }
 
     private @Nullable HttpAnswer objection(HttpRequest begun) {
@@ -253,7 +247,7 @@ final class RequestReader {
      * §3.2.2). The codec makes a character of every byte.
      */
     private static @Nullable String target(String sent) {
-        String uri = sent.startsWith("/") ? sent : ABSOLUTE.matcher(sent).replaceFirst("");
+        String uri = withoutAuthority(sent);
         if (uri.isEmpty() || uri.startsWith("?")) {
             uri = "/" + uri;
         }
@@ -271,6 +265,10 @@ final class RequestReader {
         } catch (CharacterCodingException e) {
             return null;
         }
+    }
+
+    private static String withoutAuthority(String sent) {
+        return sent.startsWith("/") ? sent : ABSOLUTE.matcher(sent).replaceFirst("");
     }
 
     private static boolean isAscii(String text) {

@@ -148,7 +148,7 @@ class HttpAsSpokenTest implements EmptyBackend {
 
     private EmbeddedChannel channel(AccessControl access) {
         HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), access, HttpLimits.DEFAULT);
-        return HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null), HttpLimits.DEFAULT);
+        return HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
     }
 
     private static ByteBuf bytes(String text) {

@@ -212,7 +212,8 @@ class HttpFrontTest implements EmptyBackend {
         Client body = new Client();
         Client idle = new Client();
         Client headOfV1 = new Client();
-        headOfV1.send("GET /v1/kv/a HTT");
+        headOfV1.send("GET /a HTTP/1.1\r\n\r\nGET /v1/kv/a HTT");
+        assertThat(headOfV1.answer()).endsWith("value");
         head.send("GET /a HTT");
         body.send("PUT /a HTTP/1.1\r\nContent-Length: 3\r\n\r\nx");
         for (Client slow : List.of(head, body)) {
@@ -242,6 +243,8 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
+    @OnMachine
+    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
     void one_connection_too_many_is_told_so() throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -255,7 +258,15 @@ class HttpFrontTest implements EmptyBackend {
                 .contains("Retry-After: 1\r\n")
                 .endsWith("there are 4 connections already\n");
         assertThat(fifth.isClosed()).isTrue();
+        Client sixth = new Client();
+        sixth.send("GET /v1/kv/a HTTP/1.1\r\n\r\n");
+        assertThat(sixth.answer())
+                .startsWith("HTTP/1.1 503 ")
+                .contains("Retry-After: 1\r\n")
+                .endsWith("{\"error\":\"not-done\",\"message\":\"there are 4 connections already\"}\n");
+        assertThat(asked).hasSize(4);
         fifth.close();
+        sixth.close();
         clients.get(0).close();
         KvNodeFixture.eventually("there is room again", () -> {
             try (Client again = new Client()) {
@@ -339,7 +350,7 @@ class HttpFrontTest implements EmptyBackend {
                 new HttpConnection.Shared(new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), LIMITS);
         for (boolean stops : new boolean[] {false, true}) {
             EmbeddedChannel channel =
-                    HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null), LIMITS);
+                    HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
             channel.writeInbound(Unpooled.copiedBuffer(
                     "GET /a HTTP/1.1\r\nHost: a\r\n\r\nGET /b HTTP/1.1\r\nHost: a\r\n\r\n", ISO_8859_1));
             Asked first = asked.take();

@@ -65,7 +65,7 @@ class HttpFuzzTest implements EmptyBackend {
     /** Throws what it is told if that is a refusal. */
     private static void talk(HttpConnection.Shared shared, byte[] input) throws CodecException {
         EmbeddedChannel channel =
-                HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null), HttpLimits.DEFAULT);
+                HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         StringBuilder answers = new StringBuilder();
         try {
             channel.writeInbound(Unpooled.wrappedBuffer(input));

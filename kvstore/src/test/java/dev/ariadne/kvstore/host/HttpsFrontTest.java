@@ -60,8 +60,8 @@ class HttpsFrontTest implements EmptyBackend {
         for (int i = 0; i < 5; i++) {
             assertThat(say("GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n\r\n"))
                     .startsWith("HTTP/1.1 400 Bad Request\r\n")
-                    .contains("content-type: text/plain", "connection: close\r\n")
-                    .endsWith("\r\n\r\nthis port speaks HTTPS, not plain HTTP: ask with https://\n");
+                    .contains("content-type: application/json", "connection: close\r\n")
+                    .endsWith("\"this port speaks HTTPS, not plain HTTP: ask with https://\"}\n");
         }
         String line =
                 "a client at 127.0.0.1 speaks plain HTTP to the port for clients, which speaks HTTPS (--tls-cert)";
@@ -69,7 +69,8 @@ class HttpsFrontTest implements EmptyBackend {
         Thread.sleep(10_000);
         assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(100_000)))
                 .as("although it has sent much")
-                .startsWith("HTTP/1.1 400 ");
+                .startsWith("HTTP/1.1 400 ")
+                .endsWith("\r\n\r\nthis port speaks HTTPS, not plain HTTP: ask with https://\n");
         assertThat(complaints).containsExactly(line, line);
         assertThat(say("\r\n\r\n")).as("this is neither").doesNotContain("HTTP");
     }
