@@ -24,12 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Whole nodes in one process, on loopback and in a temporary directory. */
+@Tag("live")
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT) // most of their time they wait for each other
 abstract class KvNodeFixture {
