@@ -23,9 +23,13 @@ public final class EdnWriter {
         return out.toString();
     }
 
-    /** The beginning of {@code value}'s text, for a message of one line. */
+    /** Returns the start of a value's text, for a one-line message. A value that EDN cannot represent uses its {@code toString}. */
     public static String excerpt(@Nullable Object value) {
-        return EdnParser.printable(print(value));
+        try {
+            return EdnParser.printable(print(value));
+        } catch (IllegalArgumentException notEdn) {
+            return EdnParser.printable(String.valueOf(value));
+        }
     }
 
     /** Appends the text of {@code value}; IllegalArgumentException where EDN has no form for it. */

@@ -189,7 +189,7 @@ public final class JepsenReader {
         Object input = paired ? pair().get(1) : event.value;
         int id = recorder.invoke(process, key, function, input, nanos);
         if (!(client instanceof Long)) {
-            recorder.name(id, EdnWriter.excerpt(client));
+            recorder.name(id, client);
         }
         open.put(process, new Open(id, paired));
     }

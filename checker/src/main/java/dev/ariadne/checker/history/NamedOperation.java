@@ -1,12 +1,13 @@
 package dev.ariadne.checker.history;
 
+import dev.ariadne.checker.edn.EdnWriter;
 import org.jspecify.annotations.Nullable;
 
 /** An operation of a client that has a name. Few histories name their clients, and only these pay for it. */
 final class NamedOperation extends Operation {
-    private final String name;
+    private final Object name;
 
-    NamedOperation(String name, Operation operation) {
+    NamedOperation(Object name, Operation operation) {
         super(
                 operation.process(),
                 operation.key(),
@@ -21,6 +22,11 @@ final class NamedOperation extends Operation {
 
     @Override
     public String client() {
+        return EdnWriter.excerpt(name);
+    }
+
+    @Override
+    public Object clientId() {
         return name;
     }
 

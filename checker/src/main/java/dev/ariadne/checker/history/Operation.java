@@ -78,6 +78,11 @@ public sealed class Operation permits NamedOperation {
         return String.valueOf(process);
     }
 
+    /** Returns the client's id as it was recorded: a {@code Long}, or a name such as a string or a keyword. */
+    public Object clientId() {
+        return process;
+    }
+
     public @Nullable Object key() {
         return key;
     }
@@ -152,7 +157,7 @@ public sealed class Operation permits NamedOperation {
     }
 
     /** This operation as one of a client of that name. */
-    Operation named(String name) {
+    Operation named(Object name) {
         return new NamedOperation(name, this);
     }
 

@@ -2,38 +2,248 @@ package dev.ariadne.checker.history;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Throwables;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history down while it happens. The order of the calls is the order of the events: call {@link #invoke} before the
- * request leaves and {@link #complete} after the answer is there. Not thread-safe; callers on several threads take a lock.
+ * Records the operations of a test's clients, so that the test can check the history afterwards.
+ *
+ * <pre>{@code
+ * Recorder history = new Recorder();
+ * history.write(client, "a", () -> store.put("x", "a"));
+ * history.read(client, () -> store.get("x"));
+ * Linearizability.assertHolds(Models.register(), history);
+ * }</pre>
+ *
+ * <p>Each method records an invocation, runs the lambda on the calling thread, and records the outcome:
+ *
+ * <ul>
+ *   <li>If the lambda returns, the operation succeeded.
+ *   <li>If it throws an exception, the operation is indeterminate: it may take effect at any later time, or never. The method
+ *       returns normally, so the client can continue. See {@link #treatAsFailed} for exceptions that rule out an effect.
+ *   <li>An {@link Error} propagates, and the operation stays indeterminate. An {@link AssertionError} also propagates if it is the
+ *       cause of an exception.
+ * </ul>
+ *
+ * <p>A client is identified by an integer or a string. Values are compared with {@code equals}, and are copied as {@link
+ * RecordedValues#copyOf} describes. All methods are thread-safe, and the order of the calls is the order of the events.
  */
 public final class Recorder {
-    /** By id; an operation without an end yet is {@code UNKNOWN}, which is what it stays if the end never comes. */
-    private final List<Operation> operations = new ArrayList<>();
+    /** A request whose response has no value. It is acknowledged if it returns, and must throw otherwise. */
+    @FunctionalInterface
+    public interface Action {
+        void run() throws Exception;
+    }
 
-    /** Number of events so far. */
-    private int events;
+    /** The code of one transaction, including its commit. */
+    @FunctionalInterface
+    public interface TransactionBody {
+        void run(Transaction transaction) throws Exception;
+    }
 
     /**
-     * A client asks for something.
+     * The result of a recorded operation.
      *
-     * @return the id for {@link #complete}, counting from 0
+     * @param outcome whether the operation succeeded, failed or is indeterminate
+     * @param value the value that the lambda returned; null unless the operation succeeded
+     * @param exception the exception that the lambda threw, or null
      */
-    public int invoke(long process, @Nullable Object key, String function, @Nullable Object input, long nanos) {
+    public record Result<T extends @Nullable Object>(
+            Outcome outcome, @Nullable T value, @Nullable Exception exception) {
+        /** Returns whether the operation succeeded. */
+        public boolean ok() {
+            return outcome == Outcome.OK;
+        }
+    }
+
+    // No user code runs while this object's monitor is held, so a simulated thread is never suspended inside it.
+
+    /** Indexed by id. An operation is {@code UNKNOWN} until it completes. */
+    private final List<Operation> operations = new ArrayList<>();
+
+    private final ClientProcesses processes = new ClientProcesses();
+    private final LongSupplier clock;
+    private volatile Predicate<Exception> isDefiniteFailure = exception -> false;
+    private @Nullable Exception firstException;
+    private int events;
+
+    /** Creates a recorder that reads no clock. */
+    public Recorder() {
+        this(() -> Moment.NO_TIME);
+    }
+
+    /** Creates a recorder that stamps events with a time in nanoseconds. Times appear in reports and never affect a verdict. */
+    public Recorder(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+    }
+
+    /** Declares that an operation that throws this type of exception has had no effect and never will. Returns this recorder. */
+    public Recorder treatAsFailed(Class<? extends Exception> type) {
+        return treatAsFailedIf(type::isInstance);
+    }
+
+    /** Like {@link #treatAsFailed}, for the exceptions that match a condition. */
+    public synchronized Recorder treatAsFailedIf(Predicate<? super Exception> condition) {
+        isDefiniteFailure = isDefiniteFailure.or(condition);
+        return this;
+    }
+
+    /** Records a read of a register. The lambda returns the value, or null if the register is empty. */
+    public <T extends @Nullable Object> Result<T> read(Object client, Callable<T> read) {
+        return read(client, null, read);
+    }
+
+    /** Records a read of the register with the given key. */
+    public <T extends @Nullable Object> Result<T> read(Object client, @Nullable Object key, Callable<T> read) {
+        return call(client, key, "read", null, read);
+    }
+
+    /** Records a write to a register. A null value empties the register. Any value that the lambda returns is ignored. */
+    public Result<@Nullable Void> write(Object client, @Nullable Object value, Action write) {
+        return write(client, null, value, write);
+    }
+
+    /** Records a write to the register with the given key. */
+    public Result<@Nullable Void> write(Object client, @Nullable Object key, @Nullable Object value, Action write) {
+        return run(client, key, "write", value, write);
+    }
+
+    /** Records a compare-and-set. The lambda returns true if it set the value, and false if the register did not hold {@code expected}. */
+    public Result<Boolean> compareAndSet(
+            Object client, @Nullable Object expected, @Nullable Object value, Callable<Boolean> compareAndSet) {
+        return compareAndSet(client, null, expected, value, compareAndSet);
+    }
+
+    /** Records a compare-and-set on the register with the given key. */
+    public Result<Boolean> compareAndSet(
+            Object client,
+            @Nullable Object key,
+            @Nullable Object expected,
+            @Nullable Object value,
+            Callable<Boolean> compareAndSet) {
+        Callable<Boolean> checked = () -> Objects.requireNonNull(compareAndSet.call(), "compare-and-set returned null");
+        return call(client, key, "cas", Arrays.asList(expected, value), checked);
+    }
+
+    /** Records an operation of any model, such as {@code "dequeue"}. The lambda returns the operation's output. */
+    public <T extends @Nullable Object> Result<T> call(
+            Object client, String function, @Nullable Object input, Callable<T> call) {
+        return call(client, null, function, input, call);
+    }
+
+    /** Records an operation of any model on the object with the given key. */
+    public <T extends @Nullable Object> Result<T> call(
+            Object client, @Nullable Object key, String function, @Nullable Object input, Callable<T> call) {
+        Objects.requireNonNull(call, "call");
+        int id = begin(client, key, function, input);
+        Result<T> result = attempt(call);
+        finish(id, result, RecordedValues.copyOf(result.value()));
+        return result;
+    }
+
+    /** Records an operation of any model that has no output, such as {@code "enqueue"}. */
+    public Result<@Nullable Void> run(Object client, String function, @Nullable Object input, Action action) {
+        return run(client, null, function, input, action);
+    }
+
+    /** Records an operation without an output on the object with the given key. */
+    public Result<@Nullable Void> run(
+            Object client, @Nullable Object key, String function, @Nullable Object input, Action action) {
+        return this.<@Nullable Void>call(client, key, function, input, withoutOutput(action));
+    }
+
+    /** Records a transaction. It counts as committed if the body returns without calling {@link Transaction#markAborted}. */
+    public Result<@Nullable Void> transaction(Object client, TransactionBody body) {
+        Objects.requireNonNull(body, "body");
+        int id = begin(client, null, Transaction.FUNCTION, List.of());
+        Transaction transaction = new Transaction(steps -> setInput(id, steps));
+        Result<@Nullable Void> result = this.<@Nullable Void>attempt(withoutOutput(() -> body.run(transaction)));
+        if (transaction.isAborted()) {
+            result = new Result<>(Outcome.FAIL, null, result.exception());
+        }
+        finish(id, result, result.ok() ? operation(id).input() : null);
+        return result;
+    }
+
+    private static Callable<@Nullable Void> withoutOutput(Action action) {
+        Objects.requireNonNull(action, "action");
+        return () -> {
+            action.run();
+            return null;
+        };
+    }
+
+    private int begin(Object client, @Nullable Object key, String function, @Nullable Object input) {
+        Object name = ClientProcesses.id(client);
+        Object recordedKey = RecordedValues.widen(RecordedValues.copyOf(key));
+        Object recordedInput = RecordedValues.copyOf(input);
+        long nanos = clock.getAsLong();
+        synchronized (this) {
+            int id = invoke(processes.acquire(name), recordedKey, function, recordedInput, nanos);
+            name(id, name);
+            return id;
+        }
+    }
+
+    private <T extends @Nullable Object> Result<T> attempt(Callable<T> call) {
+        try {
+            return new Result<>(Outcome.OK, call.call(), null);
+        } catch (Exception exception) {
+            for (Throwable cause : Throwables.getCausalChain(exception)) {
+                if (cause instanceof AssertionError assertion) {
+                    throw assertion;
+                }
+            }
+            if (exception instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            return new Result<>(isDefiniteFailure.test(exception) ? Outcome.FAIL : Outcome.UNKNOWN, null, exception);
+        }
+    }
+
+    private void finish(int id, Result<?> result, @Nullable Object output) {
+        long nanos = clock.getAsLong();
+        synchronized (this) {
+            complete(id, result.outcome(), output, nanos);
+            if (result.outcome() != Outcome.UNKNOWN) {
+                processes.release(operation(id).clientId(), operation(id).process());
+            }
+            if (firstException == null) {
+                firstException = result.exception();
+            }
+        }
+    }
+
+    private synchronized void setInput(int id, Object input) {
+        operations.set(id, open(id).asking(input));
+    }
+
+    /**
+     * Records an invocation, for clients that do not block. Call it before sending the request.
+     *
+     * @param process the client's number; a process must have only one operation in flight
+     * @return the id to pass to {@link #complete}, counting from 0
+     */
+    public synchronized int invoke(
+            long process, @Nullable Object key, String function, @Nullable Object input, long nanos) {
         Moment now = new Moment(events++, nanos);
         operations.add(new Operation(process, key, function, input, Outcome.UNKNOWN, null, now, null));
         return operations.size() - 1;
     }
 
-    /** The client learns how operation {@code id} ended; {@code output} is null unless the outcome is {@code OK}. */
-    public void complete(int id, Outcome outcome, @Nullable Object output, long nanos) {
+    /** Records the completion of operation {@code id}. The output must be null unless the outcome is {@code OK}. */
+    public synchronized void complete(int id, Outcome outcome, @Nullable Object output, long nanos) {
         complete(id, open(id).input(), outcome, output, nanos);
     }
 
-    /** The client learns that operation {@code id} has no answer, and perhaps only now says what the argument was. */
+    /** Records a completion without a response. {@code input} is used if the invocation had none. */
     void completeWithoutAnswer(int id, Outcome outcome, @Nullable Object input, long nanos) {
         Object known = open(id).input();
         complete(id, known == null ? input : known, outcome, null, nanos);
@@ -52,23 +262,41 @@ public final class Recorder {
         return open;
     }
 
-    /** The client of operation {@code id}, which is open, has that name. */
-    void name(int id, String client) {
+    /** Sets the client name of an open operation. */
+    void name(int id, Object client) {
         operations.set(id, open(id).named(client));
     }
 
-    /** Leaves out the number of an event that is not a client's. */
+    /** Skips an event number, for an event that does not belong to a client. */
     void skipEvent() {
         events++;
     }
 
-    /** The operation as it is known now. */
-    public Operation operation(int id) {
+    /** Returns the current state of operation {@code id}. */
+    public synchronized Operation operation(int id) {
         return operations.get(id);
     }
 
-    /** What happened so far; operations without an end are {@code UNKNOWN}. */
-    public History history() {
+    /** Returns the history so far. Operations that have not completed are {@code UNKNOWN}. */
+    public synchronized History history() {
         return new History(operations);
+    }
+
+    /** Returns the first exception that a recorded lambda threw, or null. */
+    public synchronized @Nullable Exception firstException() {
+        return firstException;
+    }
+
+    /** Returns a summary such as "80 operations: 71 succeeded, 2 failed, 7 indeterminate". */
+    @Override
+    public synchronized String toString() {
+        return operations.size() + (operations.size() == 1 ? " operation: " : " operations: ") + count(Outcome.OK)
+                + " succeeded, " + count(Outcome.FAIL) + " failed, " + count(Outcome.UNKNOWN) + " indeterminate";
+    }
+
+    private long count(Outcome outcome) {
+        return operations.stream()
+                .filter(operation -> operation.outcome() == outcome)
+                .count();
     }
 }

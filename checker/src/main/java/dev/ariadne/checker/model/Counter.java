@@ -1,6 +1,7 @@
 package dev.ariadne.checker.model;
 
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.RecordedValues;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ final class Counter implements SumModel {
     }
 
     static BigInteger integer(Operation operation, @Nullable Object value) {
-        if (value instanceof Long number) {
+        if (RecordedValues.widen(value) instanceof Long number) {
             return BigInteger.valueOf(number);
         }
         if (value instanceof BigInteger number) {

@@ -2,6 +2,7 @@ package dev.ariadne.checker.model;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Symbol;
+import dev.ariadne.checker.history.RecordedValues;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -113,7 +114,20 @@ public final class Models {
         return !name.equals("mutex") && !name.equals("counter") && !name.equals("unordered-queue");
     }
 
-    /** A register with compare-and-set. */
+    /**
+     * Returns an initially empty register with read, write and compare-and-set. If operations have keys, each key is a separate
+     * register. A read that returns null has found the register empty.
+     */
+    public static Model<?> register() {
+        return register(null);
+    }
+
+    /** Like {@link #register()}, with an initial value for every key. */
+    public static Model<?> register(@Nullable Object initial) {
+        return new Register(RecordedValues.copyOf(initial), true, ModelOptions.STORE);
+    }
+
+    /** Returns Knossos' register with compare-and-set. Unlike {@link #register()}, it ignores reads that return null. */
     public static Model<?> casRegister(@Nullable Object initial) {
         return named("cas-register", initial);
     }

@@ -76,7 +76,7 @@ final class MultiRegister implements Model<PersistentMap> {
         }
         if (step instanceof List<?> other && isNamed(other, "append", "append")) {
             throw new IllegalArgumentException("event " + operation.invoked().event() + " of process "
-                    + operation.process()
+                    + operation.client()
                     + ": no model of registers covers appends in transactions; --model list-append does");
         }
         throw Malformed.value(operation, "steps [:read k v] or [:write k v]", step);

@@ -2,6 +2,7 @@ package dev.ariadne.checker.model;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.RecordedValues;
 import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ final class Register implements CellModel {
     private final ModelOptions options;
 
     Register(@Nullable Object initial, boolean compareAndSet, ModelOptions options) {
-        this.initial = new Cell(initial);
+        this.initial = cell(initial);
         this.compareAndSet = compareAndSet;
         this.options = options;
     }
@@ -39,7 +40,7 @@ final class Register implements CellModel {
     public Access access(Operation operation) {
         return switch (operation.function()) {
             case "read" -> read(operation);
-            case "write" -> Access.write(new Cell(operation.argument()));
+            case "write" -> Access.write(cell(operation.argument()));
             case "cas" -> compareAndSet ? compareAndSet(operation) : refuse(operation);
             default -> refuse(operation);
         };
@@ -47,13 +48,18 @@ final class Register implements CellModel {
 
     private Access read(Operation operation) {
         boolean known = operation.ok() && (operation.output() != null || options.nilRead() == NilRead.ABSENT);
-        return known ? Access.read(new Cell(operation.output())) : Access.NONE;
+        return known ? Access.read(cell(operation.output())) : Access.NONE;
     }
 
     private static Access compareAndSet(Operation operation) {
         List<?> pair = Malformed.pair(operation, operation.argument());
-        Cell from = new Cell(pair.get(0));
-        return Boolean.FALSE.equals(operation.output()) ? Access.miss(from) : Access.swap(from, new Cell(pair.get(1)));
+        Cell from = cell(pair.get(0));
+        return Boolean.FALSE.equals(operation.output()) ? Access.miss(from) : Access.swap(from, cell(pair.get(1)));
+    }
+
+    /** Integers are widened, because a client often writes an {@code int} and reads a {@code long}. */
+    private static Cell cell(@Nullable Object value) {
+        return new Cell(RecordedValues.widen(value));
     }
 
     private Access refuse(Operation operation) {

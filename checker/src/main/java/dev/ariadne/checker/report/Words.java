@@ -4,6 +4,7 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Values;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Operations for people to read: {@code write 1}, {@code read -> 1}, with the process in front where it matters. */
 final class Words {
@@ -65,6 +66,11 @@ final class Words {
             clean.append(shows ? String.valueOf(c) : String.format("\\u%04x", (int) c));
         }
         return clean.toString();
+    }
+
+    /** Formats a value for one line of a report. */
+    static String value(@Nullable Object value) {
+        return shorten(clean(Values.print(value)));
     }
 
     /** A model's reason. */

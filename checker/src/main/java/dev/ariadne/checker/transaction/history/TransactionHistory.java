@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ public final class TransactionHistory {
 
     private final List<String> remarks;
     private final Numbering processNames;
+    private final Map<Integer, Object> clientIds;
     private final Numbering keyNames;
     private final ValueNumbering valueNames;
 
@@ -75,6 +77,7 @@ public final class TransactionHistory {
         elements = recorder.elements.toArray();
         remarks = recorder.remarks;
         processNames = recorder.processNames;
+        clientIds = recorder.clientIds;
         keyNames = recorder.keyNames;
         valueNames = recorder.valueNames;
     }
@@ -112,7 +115,8 @@ public final class TransactionHistory {
     }
 
     public @Nullable Object processName(int transaction) {
-        return processNames.name(processes[transaction]);
+        Object clientId = clientIds.get(processes[transaction]);
+        return clientId == null ? processNames.name(processes[transaction]) : clientId;
     }
 
     public int processCount() {

@@ -93,7 +93,7 @@ public final class TransactionReader {
                 complete(ended.get(next++), numbers);
             }
             recorder.skipTo(operation.invoked().event());
-            numbers[operation.invoked().event()] = recorder.invoke(operation.process());
+            numbers[operation.invoked().event()] = recorder.invoke(operation.process(), operation.clientId());
         }
         while (next < ended.size()) {
             complete(ended.get(next++), numbers);
@@ -181,6 +181,6 @@ public final class TransactionReader {
 
     private static IllegalArgumentException malformed(Operation operation, String cause) {
         return new IllegalArgumentException(
-                "event " + operation.invoked().event() + " of process " + operation.process() + ": " + cause);
+                "event " + operation.invoked().event() + " of process " + operation.client() + ": " + cause);
     }
 }

@@ -5,7 +5,9 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.checker.history.Outcome;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,10 @@ public final class TransactionRecorder {
     final Ints owners = new Ints(0);
     final Ints elements = new Ints(0);
     final Numbering processNames = new Numbering();
+
+    /** The client's id by process number, for processes whose id in the history is not the one to display. */
+    final Map<Integer, Object> clientIds = new LinkedHashMap<>();
+
     final Numbering keyNames = new Numbering();
     final ValueNumbering valueNames = new ValueNumbering();
 
@@ -52,6 +58,15 @@ public final class TransactionRecorder {
     /** A process begins a transaction, which gets the number that is returned. */
     public int invoke(@Nullable Object process) {
         return begin(processNames.number(process));
+    }
+
+    /** Like {@link #invoke(Object)}, for a process that reports show under its client's id. */
+    int invoke(long process, Object clientId) {
+        int number = processNames.number(process);
+        if (!clientId.equals(process)) {
+            clientIds.put(number, clientId);
+        }
+        return begin(number);
     }
 
     /** The same by the process's number. */

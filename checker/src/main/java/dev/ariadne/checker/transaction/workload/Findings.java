@@ -72,7 +72,7 @@ public final class Findings {
     }
 
     static String place(Operation operation) {
-        return "process " + operation.process() + " at event "
+        return "process " + operation.client() + " at event "
                 + operation.invoked().event();
     }
 
