@@ -2,6 +2,7 @@ package dev.ariadne.sim.file;
 
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
+import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -42,23 +43,31 @@ final class DiskContent extends Content {
     @Override
     int write(long at, ByteBuffer from) throws IOException {
         checkSize(at, from.remaining());
-        return file.write(at, from);
+        int count = file.write(at, from);
+        files.activities.written(file, at, from, count);
+        return count;
     }
 
     @Override
     void append(ByteBuffer from) throws IOException {
-        position(file.append(from));
+        int start = from.position();
+        long end = file.append(from);
+        int count = from.position() - start;
+        files.activities.written(file, end - count, from, count);
+        position(end);
     }
 
     @Override
     void truncate(long size) throws IOException {
         checkSize(size, 0);
         file.truncate(size);
+        files.activities.record(Activity.Kind.TRUNCATE, file, size, 0);
     }
 
     @Override
     void sync() throws IOException {
         file.sync();
+        files.activities.record(Activity.Kind.SYNC, file, 0, 0);
     }
 
     @Override

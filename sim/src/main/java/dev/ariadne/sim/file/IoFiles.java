@@ -138,17 +138,17 @@ public final class IoFiles {
     }
 
     public boolean delete(String path) {
-        return works(path, () -> files.tree().delete(known(path)));
+        return works(path, () -> files.delete(known(path)));
     }
 
     public boolean createDirectory(String path) {
-        return works(path, () -> files.tree().createDirectory(known(path), 0755));
+        return works(path, () -> files.createDirectory(known(path), 0755));
     }
 
     public boolean rename(String from, String to) {
         return works(from, () -> {
             files.checkInside(to);
-            files.tree().rename(known(from), known(to));
+            files.rename(known(from), known(to));
         });
     }
 

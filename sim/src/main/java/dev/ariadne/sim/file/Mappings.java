@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
@@ -90,6 +91,7 @@ final class Mappings {
         cache.load(position, position + size, mode == MapMode.READ_WRITE);
         cache.users++;
         if (mode == MapMode.READ_WRITE) {
+            files.activities.record(Activity.Kind.MAP, disk.file, position, size);
             scheduleCollection();
         }
         return new Mapping(cache, position, size);
@@ -132,7 +134,10 @@ final class Mappings {
         if (entry != null && address < entry.getKey() + entry.getValue().size && !entry.getValue().isUnmapped) {
             Mapping mapping = entry.getValue();
             long from = mapping.position + address - entry.getKey();
-            files.run(() -> mapping.cache.file.sync(from, from + length));
+            files.run(() -> {
+                mapping.cache.file.sync(from, from + length);
+                files.activities.record(Activity.Kind.SYNC, mapping.cache.file, from, length);
+            });
         }
     }
 

@@ -2,7 +2,6 @@ package dev.ariadne.sim.file;
 
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
-import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import java.io.IOException;
@@ -23,10 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class Moves {
     private static final int COPIED_AT_ONCE = 1 << 20;
 
+    private final SimFiles files;
     private final FileTree tree;
 
-    Moves(FileTree tree) {
-        this.tree = tree;
+    Moves(SimFiles files) {
+        this.files = files;
+        tree = files.tree();
     }
 
     void move(String source, String target, CopyOption... options) throws IOException {
@@ -35,9 +36,9 @@ final class Moves {
             throw new UnsupportedOperationException("Unsupported copy option");
         }
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
-            tree.rename(source, target);
+            files.rename(source, target);
         } else if (makesRoom(tree.attributes(source, false), target, asked)) {
-            tree.rename(source, target);
+            files.rename(source, target);
         }
     }
 
@@ -53,11 +54,11 @@ final class Moves {
         }
         int permissions = from.stamps().permissions();
         if (from.kind() == Kind.DIRECTORY) {
-            tree.createDirectory(target, permissions);
+            files.createDirectory(target, permissions);
         } else if (from.kind() == Kind.SYMBOLIC_LINK) {
             tree.symlink(target, tree.readLink(source));
         } else {
-            copyBytes(tree.open(source, 0, Opening.READ), tree.open(target, permissions, Opening.NEW));
+            copyBytes(files.openOnDisk(source, 0, Opening.READ), files.openOnDisk(target, permissions, Opening.NEW));
         }
         if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
             for (Map.Entry<String, byte[]> attribute :
@@ -78,7 +79,7 @@ final class Moves {
             throw new FileAlreadyExistsException(target);
         }
         if (there != null) {
-            tree.delete(target);
+            files.delete(target);
         }
         return true;
     }
@@ -91,7 +92,7 @@ final class Moves {
         }
     }
 
-    private static void copyBytes(DiskFile from, DiskFile to) throws IOException {
+    private static void copyBytes(DiskContent from, DiskContent to) throws IOException {
         ByteBuffer some = ByteBuffer.allocate((int) Math.min(COPIED_AT_ONCE, from.size()));
         for (long position = 0; from.read(position, some.clear()) > 0; ) {
             some.flip();

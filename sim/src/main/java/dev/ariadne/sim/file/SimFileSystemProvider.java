@@ -65,7 +65,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     public SimFileSystemProvider(SimFiles files, FileSystemProvider real) {
         this.files = files;
         this.real = real;
-        moves = new Moves(files.tree());
+        moves = new Moves(files);
     }
 
     // The file system itself is the real one.
@@ -222,7 +222,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         }
         checkInside(path);
         int permissions = Modes.of(Modes.DIRECTORY, attributes);
-        files.run(() -> files.tree().createDirectory(text(path), permissions));
+        files.run(() -> files.createDirectory(text(path), permissions));
     }
 
     @Override
@@ -241,7 +241,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     public void delete(Path path) throws IOException {
         PermissionChecks.delete(path.toString());
         checkInside(path);
-        files.run(() -> files.tree().delete(text(path)));
+        files.run(() -> files.delete(text(path)));
     }
 
     @Override

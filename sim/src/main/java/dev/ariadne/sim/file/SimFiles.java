@@ -8,6 +8,8 @@ import dev.ariadne.sim.disk.DiskFullException;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,6 +67,7 @@ public final class SimFiles {
     private final Draws names;
     private final Predicate<Path> readableOutside;
 
+    final FileActivities activities;
     final FileLocks locks = new FileLocks();
     final Mappings mappings = new Mappings(this);
 
@@ -97,11 +100,17 @@ public final class SimFiles {
         this.services = services;
         this.access = access;
         this.workingDirectory = Path.of(workingDirectory);
+        activities = new FileActivities(this.workingDirectory);
         this.names = names;
         this.readableOutside = readableOutside;
         tree = isRoot
                 ? disk.tree(workingDirectory)
                 : disk.tree(workingDirectory).asOwner();
+    }
+
+    /** Records the file operations from now on. */
+    public void recordTo(ActivityLog log) {
+        activities.recordTo(log);
     }
 
     /** Makes sure that a disk has the directories that every machine has, for good. Meant for one that is not attached. */
@@ -242,7 +251,47 @@ public final class SimFiles {
     /** Returns the names in a directory, in ascending order. */
     List<String> list(String path) throws IOException {
         ExternalFile external = external(path);
-        return external != null ? external.list() : call(() -> tree.list(path));
+        if (external != null) {
+            return external.list();
+        }
+        return call(() -> {
+            activities.record(Activity.Kind.READ, path);
+            return tree.list(path);
+        });
+    }
+
+    // Changes of directories, which must run inside a call of the disk.
+
+    void createDirectory(String path, int permissions) throws IOException {
+        tree.createDirectory(path, permissions);
+        activities.record(Activity.Kind.CREATE, path);
+    }
+
+    void delete(String path) throws IOException {
+        tree.delete(path);
+        activities.record(Activity.Kind.DELETE, path);
+    }
+
+    void rename(String from, String to) throws IOException {
+        tree.rename(from, to);
+        activities.renamed(from, to);
+    }
+
+    DiskContent openOnDisk(String path, int permissions, Opening... how) throws IOException {
+        if (!activities.isOn()) {
+            return new DiskContent(this, tree.open(path, permissions, how));
+        }
+        Kind existing = tree.peek(path);
+        List<Opening> options = List.of(how);
+        if (options.contains(Opening.READ) && existing != Kind.DIRECTORY) {
+            activities.record(Activity.Kind.READ, path);
+        }
+        DiskFile file = tree.open(path, permissions, how);
+        activities.opened(file, path, existing == null);
+        if (existing != null && options.contains(Opening.TRUNCATE)) {
+            activities.record(Activity.Kind.TRUNCATE, file, 0, 0);
+        }
+        return new DiskContent(this, file);
     }
 
     Path absolute(String path) {
@@ -337,22 +386,26 @@ public final class SimFiles {
             checkInside(path);
         }
         return call(() -> {
-            DiskFile file = tree.open(path, permissions, mode.flags());
+            DiskContent file = openOnDisk(path, permissions, mode.flags());
             if (file.isDirectory() && mode.writable()) {
                 throw new FileSystemException(path, null, "Is a directory");
             }
             if (mode.deletes() && tree.attributes(path, false).kind() != Kind.DIRECTORY) {
-                tree.delete(path);
+                delete(path);
             }
-            return new OpenFile(new DiskContent(this, file), path, mode);
+            return new OpenFile(file, path, mode);
         });
     }
 
     SimAttributes attributes(String path, boolean follows) throws IOException {
         ExternalFile external = external(path, follows);
-        return external != null
-                ? external.attributes()
-                : new SimAttributes(this, Volume.DISK, call(() -> tree.attributes(path, follows)));
+        if (external != null) {
+            return external.attributes();
+        }
+        return new SimAttributes(this, Volume.DISK, call(() -> {
+            activities.examined(path);
+            return tree.attributes(path, follows);
+        }));
     }
 
     // Temporary files, whose names the JDK would draw from the operating system.
@@ -376,7 +429,7 @@ public final class SimFiles {
         while (true) {
             Path path = directory.resolve(temporaryName(prefix, ""));
             try {
-                run(() -> tree.createDirectory(path.toString(), 0700));
+                run(() -> createDirectory(path.toString(), 0700));
                 return path;
             } catch (FileAlreadyExistsException e) {
                 // of an earlier life; the next one will do

@@ -10,6 +10,7 @@ import dev.ariadne.sim.file.SystemFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.world.ActivityLog;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class MachineFiles extends FileCalls {
     /**
      * @param standard input, output and output for errors
      */
-    MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard) {
+    MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard, ActivityLog log) {
         String workingDirectory = SystemProperties.WORKING_DIRECTORY;
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
@@ -69,6 +70,7 @@ final class MachineFiles extends FileCalls {
                 new ThreadServices(host),
                 system,
                 false);
+        files.recordTo(log);
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (StandardStream stream : streams) {

@@ -13,6 +13,7 @@ import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.socket.Sockets;
+import dev.ariadne.sim.stack.NetworkStack;
 import dev.ariadne.sim.thread.ActivityRecorder;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
@@ -60,6 +62,10 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final long startEpochMillis;
     private final List<String> allowedNativeCode;
     private final MachineFiles files;
+
+    /** Shared by all processes of the machine; null unless the run is traced. */
+    private final @Nullable PowerLossComparison powerLosses;
+
     private final Map<String, String> environment;
     private Properties properties;
     private PrintStream out;
@@ -67,9 +73,10 @@ final class MachineProcess implements Booted, ThreadOwner {
     private @Nullable ForkJoinPool commonPool;
     private @Nullable ScheduledThreadPoolExecutor delayer;
 
-    /** Set once the process is on its way out. */
-    private @Nullable String exit;
+    /** The exit status, once the process has begun to exit. */
+    private @Nullable Integer exit;
 
+    private boolean wasAskedToStop;
     private boolean awaitsHooks;
     private boolean isOver;
 
@@ -99,7 +106,15 @@ final class MachineProcess implements Booted, ThreadOwner {
         Output errors = new Output(host, "err", line -> printed("err", line));
         out = standard.print();
         err = errors.print();
-        files = new MachineFiles(machine, host, List.of(standard.handle(), standard.handle(), errors.handle()));
+        files = new MachineFiles(machine, host, List.of(standard.handle(), standard.handle(), errors.handle()), activities);
+        MachineProcess previous = program.last();
+        if (previous != null) {
+            powerLosses = previous.powerLosses;
+        } else {
+            powerLosses = activities.isOn()
+                    ? PowerLossComparison.start(machine.machines().world(), host.id(), host.disk())
+                    : null;
+        }
         hashes = new IdentityHashes(host.draws("machine.hashes").nextLong());
         salt = Draws.of(machine.machines().world().seed(), "machine.salt").nextLong();
     }
@@ -107,6 +122,19 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public String name() {
         return machine.name();
+    }
+
+    /** Returns the exit status, once the process has begun to exit. */
+    OptionalInt exitStatus() {
+        return exit == null ? OptionalInt.empty() : OptionalInt.of(exit);
+    }
+
+    boolean wasAskedToStop() {
+        return wasAskedToStop;
+    }
+
+    NetworkStack stack() {
+        return sockets.stack();
     }
 
     /** Returns whether a class is the user's own code: it comes from a directory, or from the same jar as the main class. */
@@ -180,6 +208,9 @@ final class MachineProcess implements Booted, ThreadOwner {
             GarbageHooks.processEnded(statics);
             machine.keep(failures.unreported());
             files.writeBackMappings(host.disk());
+            if (powerLosses != null) {
+                powerLosses.processEnded();
+            }
             space.reuseObstacle().ifPresent(machine.machines()::warn);
             body.giveBack(space);
         }
@@ -195,7 +226,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public void exit(int status, boolean runsHooks) {
         if (exit == null) {
-            exit = "exit " + status;
+            exit = status;
             activities.record(Activity.Kind.EXIT, Integer.toString(status), "");
             List<Thread> hooks = runsHooks ? List.copyOf(shutdownHooks) : List.of();
             host.later(
@@ -205,13 +236,14 @@ final class MachineProcess implements Booted, ThreadOwner {
             host.later(0, "exit", this::haltOnceOver);
             awaitsHooks = runsHooks;
         } else if (!runsHooks && awaitsHooks) { // Runtime.halt does not wait for a shutdown in progress
-            exit = "exit " + status;
+            exit = status;
             awaitsHooks = false;
         }
     }
 
     @Override
     public boolean stop() {
+        wasAskedToStop = true;
         Thread handler = exit == null ? SignalHooks.terminationHandler(statics, group) : null;
         if (handler != null) {
             handler.setContextClassLoader(space);
@@ -238,7 +270,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     /** What was written before the exit still arrives, unless the network is in trouble. */
     private void haltOnceFlushed(long until) {
         if (sockets.stack().isFlushed() || host.worldNow() >= until) {
-            throw host.halt(String.valueOf(exit));
+            throw host.halt("exit " + exit);
         }
         host.later(1_000_000, "exit", () -> haltOnceFlushed(until));
     }

@@ -224,6 +224,16 @@ public final class NetworkStack implements Booted {
         }
     }
 
+    /** Returns the local endpoints of all TCP listeners, followed by those of all bound UDP sockets that are not connected. */
+    public List<Endpoint> listening() {
+        List<Endpoint> endpoints = new ArrayList<>();
+        for (List<TcpListener> ofPort : listeners.values()) {
+            ofPort.forEach(listener -> endpoints.add(new Endpoint(listener.binding().address, listener.port())));
+        }
+        endpoints.addAll(udp.unconnected());
+        return endpoints;
+    }
+
     /** Returns the listener with the most specific address. Listeners that share a port divide the peers among them. */
     private @Nullable TcpListener listener(Endpoint local, Endpoint remote) {
         List<TcpListener> best = new ArrayList<>(1);

@@ -31,6 +31,15 @@ final class UdpSockets {
         }
     }
 
+    /** Returns the local endpoints of the sockets that are not connected. */
+    List<Endpoint> unconnected() {
+        return sockets.values().stream()
+                .flatMap(List::stream)
+                .filter(socket -> socket.peer() == null)
+                .map(UdpSocket::localEndpoint)
+                .toList();
+    }
+
     void serve(Endpoint at, Function<byte[], byte @Nullable []> service) {
         services.put(at, service);
     }

@@ -42,20 +42,24 @@ public record Activity(
         CREATE(Category.FILE, "create"),
         /** Opens a file for reading or lists a directory, or tries to. */
         READ(Category.FILE, "read"),
+        /** Reads a file's attributes, or checks that it exists. Recorded once for each path and process. */
+        STAT(Category.FILE, "stat"),
         WRITE(Category.FILE, "write"),
         /** Sets a file's length to {@code position}. */
         TRUNCATE(Category.FILE, "truncate"),
         /** Maps a file for writing. Stores to the mapping are not recorded. */
         MAP(Category.FILE, "map"),
-        /** Syncs a file or a directory. */
+        /** Syncs a file, or a directory if the text is "directory". */
         SYNC(Category.FILE, "sync"),
         /** The text is the new path. */
         RENAME(Category.FILE, "rename"),
         DELETE(Category.FILE, "delete"),
         /** A power loss discarded data of a file. The excerpt shows the first lost bytes. */
         LOST_DATA(Category.FILE, "lost unsynced data of"),
-        /** After a power loss, the path no longer names the file {@code id}. */
-        LOST_NAME(Category.FILE, "lost the directory entry"),
+        /** The power loss that discarded data of a file left the file empty. */
+        LEFT_EMPTY(Category.FILE, "left empty"),
+        /** A power loss undid a change of a directory entry. The text says whether the file is "missing", "reverted" or "reappeared". */
+        LOST_NAME(Category.FILE, "lost the change of the entry"),
         /** The process ended with data for a file in a buffer of its own. The text is an excerpt. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),
         CONNECT(Category.NETWORK, "connect to"),
@@ -104,7 +108,7 @@ public record Activity(
         String start = target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
         if (kind == Kind.RENAME) {
             return start + " to " + text;
-        } else if (bytes > 0) {
+        } else if (bytes > 0 && kind != Kind.LOST_NAME) {
             return start + ", " + bytes + (bytes == 1 ? " byte" : " bytes") + (text.isEmpty() ? "" : ": \"" + text + "\"");
         }
         return text.isEmpty() ? start : start + ": " + text;

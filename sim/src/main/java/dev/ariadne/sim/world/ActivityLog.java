@@ -30,10 +30,20 @@ public interface ActivityLog {
         record(kind, target, 0, 0, 0, 0, text);
     }
 
-    /** Returns the start of a buffer's remaining bytes as ASCII text. A dot stands for each unprintable byte. The buffer is not changed. */
+    /**
+     * Returns a buffer's remaining bytes as ASCII text, without the middle if they are many. A dot stands for each unprintable byte. The
+     * buffer is not changed.
+     */
     static String excerpt(ByteBuffer data) {
+        int length = data.remaining();
+        return length <= EXCERPT_BYTES
+                ? printable(data, 0, length)
+                : printable(data, 0, EXCERPT_BYTES / 2) + " ... " + printable(data, length - EXCERPT_BYTES / 2, length);
+    }
+
+    private static String printable(ByteBuffer data, int from, int to) {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < Math.min(data.remaining(), EXCERPT_BYTES); i++) {
+        for (int i = from; i < to; i++) {
             byte next = data.get(data.position() + i);
             switch (next) {
                 case '\n' -> text.append("\\n");
@@ -42,6 +52,6 @@ public interface ActivityLog {
                 default -> text.append(next >= ' ' && next <= '~' ? (char) next : '.');
             }
         }
-        return data.remaining() > EXCERPT_BYTES ? text + "..." : text.toString();
+        return text.toString();
     }
 }

@@ -54,6 +54,9 @@ public final class Chronicle {
 
     private final List<Activity> activities = new ArrayList<>();
 
+    /** The simulator's own listeners, which derive activities from events. */
+    private final List<Consumer<Event>> watchers = new ArrayList<>();
+
     /** Hears of every event as it happens; null where nobody wants to. */
     private @Nullable Consumer<Event> listener;
 
@@ -83,6 +86,10 @@ public final class Chronicle {
     /** Returns what the programs on machines did, in the order in which they began it. Empty for a run without machines. */
     public List<Activity> activities() {
         return Collections.unmodifiableList(activities);
+    }
+
+    void watch(Consumer<Event> watcher) {
+        watchers.add(watcher);
     }
 
     void add(Activity activity) {
@@ -155,6 +162,9 @@ public final class Chronicle {
             events.add(event);
         } else {
             leftOut++;
+        }
+        for (Consumer<Event> watcher : watchers) {
+            watcher.accept(event);
         }
         Consumer<Event> hears = listener;
         if (hears != null) {

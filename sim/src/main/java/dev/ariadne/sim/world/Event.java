@@ -17,6 +17,11 @@ public record Event(int number, int cause, long time, String kind, long subject,
     private static final ImmutableSet<String> OF_MESSAGES =
             ImmutableSet.of("send", "arrive", "cut", "lose", "hold", "reset", "overflow", "nobody");
 
+    /** Returns whether the subject lost power, while it was running or while it was down. */
+    public boolean isPowerLoss() {
+        return kind.equals("power-loss") || (kind.equals("crash") && text.endsWith("POWER_FAILURE"));
+    }
+
     /** Whether it is about a message, from the subject to the object. */
     public boolean isOfMessage() {
         return OF_MESSAGES.contains(kind);

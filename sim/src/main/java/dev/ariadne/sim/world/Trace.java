@@ -165,6 +165,13 @@ public final class Trace {
         return chronicle != null;
     }
 
+    /** Passes each later event of the chronicle to a watcher, which may add activities. Has no effect without a chronicle. */
+    public void watch(Consumer<Event> watcher) {
+        if (chronicle != null) {
+            chronicle.watch(watcher);
+        }
+    }
+
     /** Adds an activity to the chronicle, if there is one, without changing the hash. See {@link Activity} for the parameters. */
     public void add(
             long time,
@@ -214,10 +221,10 @@ public final class Trace {
     }
 
     private void write(long time, String kind, long subject, long object, String text) {
+        print(time, kind, subject, object, text);
         if (chronicle != null) {
             chronicle.tell(time, kind, subject, object, text);
         }
-        print(time, kind, subject, object, text);
     }
 
     private void print(long time, String kind, long subject, long object, String text) {

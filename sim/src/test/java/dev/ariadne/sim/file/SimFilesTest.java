@@ -90,7 +90,7 @@ class SimFilesTest {
         write(Path.of("new"), "new", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         long start = world.now();
         cursor.open(start, start);
-        new Moves(files.tree()).move("new", "f", StandardCopyOption.REPLACE_EXISTING);
+        new Moves(files).move("new", "f", StandardCopyOption.REPLACE_EXISTING);
         long end = cursor.close().end();
         SimDisk between = disk.fork();
         between.crash(end - 1, Crash.PROCESS_KILL, world.draws("none"));
