@@ -152,7 +152,7 @@ public enum Scenario implements PlanSource {
                 return scenario;
             }
         }
-        throw new IllegalArgumentException("there is no scenario '" + name + "', only "
+        throw new IllegalArgumentException("unknown scenario '" + name + "'; the scenarios are "
                 + String.join(", ", Arrays.stream(values()).map(Scenario::text).toList()));
     }
 

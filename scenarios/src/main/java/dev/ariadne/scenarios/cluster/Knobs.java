@@ -34,7 +34,7 @@ public final class Knobs {
     public Knobs with(Knob knob, long value) {
         checkArgument(
                 value >= knob.min && value <= knob.max,
-                "knob %s is from %s to %s, not %s",
+                "knob %s must be between %s and %s, not %s",
                 knob.text(),
                 knob.min,
                 knob.max,
@@ -62,7 +62,7 @@ public final class Knobs {
         Knobs knobs = USUAL;
         for (Map.Entry<String, String> entry : text.entrySet()) {
             Knob knob = byName.get(entry.getKey());
-            checkArgument(knob != null, "there is no knob '%s', only %s", entry.getKey(), byName.keySet());
+            checkArgument(knob != null, "unknown knob '%s'; the knobs are %s", entry.getKey(), byName.keySet());
             knobs = knobs.with(knob, number(entry.getKey(), entry.getValue()));
         }
         return knobs;
@@ -72,7 +72,7 @@ public final class Knobs {
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("knob " + name + " is a whole number, not '" + value + "'", e);
+            throw new IllegalArgumentException("knob " + name + " must be a whole number, not '" + value + "'", e);
         }
     }
 

@@ -171,7 +171,8 @@ public record Guest(String name, String title, String dependencies, List<String>
     private void compile(List<Path> jars, Path into) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new IOException("this Java has no compiler for our programs for " + title + "; use a JDK");
+            throw new IOException(
+                    "cannot compile the test clients for " + title + ": this Java has no compiler; use a JDK");
         }
         String separator = System.getProperty("path.separator");
         String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(separator))
@@ -185,7 +186,7 @@ public record Guest(String name, String title, String dependencies, List<String>
             arguments.add(file.toString());
         }
         if (compiler.run(null, null, null, arguments.toArray(String[]::new)) != 0) {
-            throw new IOException("our programs do not compile against " + title);
+            throw new IOException("the test clients do not compile against " + title);
         }
     }
 }

@@ -69,7 +69,11 @@ record ClusterFile(int first, List<Place> places) {
      */
     static ClusterFile readOrCreate(Path directory, int nodes, boolean named, RandomGenerator random)
             throws IOException {
-        checkArgument(nodes >= 1 && nodes <= FIRST_MAX, "a cluster of %s nodes, not 1 to %s", nodes, FIRST_MAX);
+        checkArgument(
+                nodes >= 1 && nodes <= FIRST_MAX,
+                "cannot create a cluster of %s nodes; the size must be between 1 and %s",
+                nodes,
+                FIRST_MAX);
         Path file = directory.resolve(NAME);
         if (Files.notExists(file)) {
             ClusterFile created = choose(nodes, named, random);

@@ -138,7 +138,7 @@ public final class Demo implements Closeable {
     public String act(String line) throws InterruptedException {
         String[] words = line.strip().split(" +", -1);
         String argument = words.length > 1 ? words[1] : "";
-        checkArgument(words.length <= 2, "'%s' is more than two words", line);
+        checkArgument(words.length <= 2, "'%s' has too many words; a command takes at most one argument", line);
         return switch (words[0]) {
             case "add" ->
                 await(office.submit(() -> "node " + nemesis.add() + " was added, and votes"), "adding a node");
@@ -147,8 +147,8 @@ public final class Demo implements Closeable {
             case "kill", "restart", "pause", "resume", "cut", "heal" ->
                 await(hands.submit(() -> fault(words[0], argument)), line);
             default ->
-                throw new IllegalArgumentException(
-                        "'" + line + "' is none of kill, restart, pause, resume, cut, heal, add, remove and tour");
+                throw new IllegalArgumentException("'" + line
+                        + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove or tour");
         };
     }
 
@@ -161,7 +161,7 @@ public final class Demo implements Closeable {
     }
 
     private String tour() {
-        checkArgument(touring.compareAndSet(false, true), "the tour is under way");
+        checkArgument(touring.compareAndSet(false, true), "the tour is already running");
         Thread guide = thread(() -> {
             new Tour(this).run();
             touring.set(false);
@@ -258,7 +258,7 @@ public final class Demo implements Closeable {
     }
 
     private static int node(String word) {
-        checkArgument(word.matches("[1-9][0-9]?"), "'%s' is no node", word);
+        checkArgument(word.matches("[1-9][0-9]?"), "'%s' is not a node ID", word);
         return Integer.parseInt(word);
     }
 

@@ -38,7 +38,7 @@ final class Http1Dialect implements Dialect {
     private boolean isWhole() throws IOException {
         int body = indexOf(END_OF_HEAD, 0, length);
         if (body < 0 && length > HEAD_BYTES_MAX) {
-            throw new IOException("this is no answer: " + new String(answer, 0, 100, ISO_8859_1));
+            throw new IOException("not an HTTP response: " + new String(answer, 0, 100, ISO_8859_1));
         }
         return body >= 0 && length >= body + END_OF_HEAD.length + bodyLength(body);
     }

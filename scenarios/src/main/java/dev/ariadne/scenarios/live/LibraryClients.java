@@ -39,7 +39,7 @@ final class LibraryClients implements BenchClients {
         while (underWay > 0) {
             Answer answer = answers.poll(SILENCE_SECONDS_MAX, TimeUnit.SECONDS);
             if (answer == null) {
-                throw new IOException("no answer within " + SILENCE_SECONDS_MAX + " s");
+                throw new IOException("no response within " + SILENCE_SECONDS_MAX + " s");
             }
             latencies.recordValue(answer.nanos);
             failures += answer.failed ? 1 : 0;

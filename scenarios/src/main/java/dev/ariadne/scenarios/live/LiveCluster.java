@@ -280,7 +280,7 @@ public final class LiveCluster implements Closeable {
                 return id;
             }
         }
-        throw new IllegalArgumentException("there are " + members.size() + " nodes, which is the most");
+        throw new IllegalArgumentException("the cluster already has the maximum of " + members.size() + " nodes");
     }
 
     /** Takes an id that is free for a member that is to join with an empty disk. */

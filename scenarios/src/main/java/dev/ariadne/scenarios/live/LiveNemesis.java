@@ -128,14 +128,18 @@ final class LiveNemesis {
     }
 
     private void checkMember(int id) {
-        checkArgument(cluster.members().contains(id), "node %s is no member; these are %s", id, cluster.members());
+        checkArgument(
+                cluster.members().contains(id), "node %s is not a member; the members are %s", id, cluster.members());
     }
 
     /** Nothing passes between these nodes and all others, be it that they join later, until {@link #healLinks}. */
     void partition(Set<Integer> side) {
         side.forEach(this::checkMember);
         Set<Integer> other = Sets.difference(new TreeSet<>(cluster.members()), side);
-        checkArgument(!side.isEmpty() && !other.isEmpty(), "%s has nobody on the other side", side);
+        checkArgument(
+                !side.isEmpty() && !other.isEmpty(),
+                "cannot cut off %s: both sides of a partition need at least one node",
+                side);
         healLinks();
         List<List<Integer>> sides = List.of(List.copyOf(new TreeSet<>(side)), List.copyOf(other));
         log.begin(LINKS, nanos -> new Fault.Partition(sides, nanos));
@@ -181,7 +185,7 @@ final class LiveNemesis {
 
     private ProxyLink wire(int from, int to) {
         FaultProxy proxy = cluster.proxy();
-        checkArgument(proxy != null, "links cannot be cut: this machine has no loopback addresses but 127.0.0.1");
+        checkArgument(proxy != null, "links cannot be cut: this computer has no loopback address other than 127.0.0.1");
         return proxy.wire(from, to);
     }
 

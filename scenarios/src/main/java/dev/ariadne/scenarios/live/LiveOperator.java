@@ -115,7 +115,7 @@ final class LiveOperator {
         Outcome outcome = client.execute(asked);
         while (!isDone(outcome)) {
             if (System.nanoTime() - begin > PATIENCE_NANOS) {
-                throw new IOException("the cluster does not answer to " + asked + ": " + outcome);
+                throw new IOException("the cluster did not complete " + asked + ": " + outcome);
             }
             outcome = client.execute(asked);
         }

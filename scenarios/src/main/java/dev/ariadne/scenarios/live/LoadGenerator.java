@@ -231,7 +231,7 @@ final class LoadGenerator implements BenchClients {
         public void exceptionCaught(ChannelHandlerContext context, Throwable broken) {
             run.fail(
                     broken instanceof ReadTimeoutException
-                            ? new IOException("no answer within " + SILENCE_SECONDS_MAX + " s", broken)
+                            ? new IOException("no response within " + SILENCE_SECONDS_MAX + " s", broken)
                             : new IOException("a connection broke: " + broken.getMessage(), broken));
         }
     }

@@ -48,7 +48,7 @@ record Restart(long up, long read, long led, long served) {
             put(found);
             return new Restart(soFar.up, soFar.read, led, System.nanoTime() - start);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("nobody leads " + MAX.toSeconds() + " s after a restart", e);
+            throw new IOException("no leader was elected within " + MAX.toSeconds() + " s after a restart", e);
         }
     }
 

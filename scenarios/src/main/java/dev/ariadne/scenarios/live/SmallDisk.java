@@ -47,7 +47,7 @@ final class SmallDisk {
             }
             throw full;
         }
-        throw new IOException(directory + " takes more than it has room for");
+        throw new IOException(directory + " accepts more data than its capacity");
     }
 
     /** Makes room again. */
@@ -83,7 +83,7 @@ final class SmallDisk {
         String said = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (!process.waitFor(COMMAND_SECONDS_MAX, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException(String.join(" ", command) + " does not end");
+            throw new IOException(String.join(" ", command) + " did not exit");
         }
         if (process.exitValue() != 0) {
             throw new IOException(said.lines().findFirst().orElse(command[0] + " fails"));

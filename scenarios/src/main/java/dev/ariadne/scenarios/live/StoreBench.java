@@ -90,7 +90,7 @@ public final class StoreBench {
     public void addJetcd(Path jars) throws IOException {
         jetcd = new Jetcd(jars);
         if (EtcdCluster.version().isEmpty()) {
-            throw new IOException("jetcd has no etcd to ask; put one on the path");
+            throw new IOException("--jetcd needs etcd on the PATH");
         }
     }
 

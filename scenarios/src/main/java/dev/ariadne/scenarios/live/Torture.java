@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -153,7 +154,10 @@ public final class Torture implements Closeable {
             }
         }
         checkArgument(
-                !strikes.isEmpty() && (asked == null || strikes.size() == asked.size()), "there is none of %s", asked);
+                !strikes.isEmpty() && (asked == null || strikes.size() == asked.size()),
+                "--only must list distinct kinds from %s, not %s",
+                Arrays.stream(Strike.values()).map(Strike::text).toList(),
+                asked);
         if (cluster.proxy() == null && strikes.removeIf(Strike::needsLinks)) {
             skipped.add("partitions and slow links: this machine has no loopback addresses but 127.0.0.1");
         }

@@ -47,7 +47,7 @@ final class Tour {
             }
             demo.rest(100);
         }
-        throw new IllegalArgumentException("nobody leads");
+        throw new IllegalArgumentException("the cluster has no leader");
     }
 
     /** How long the service was away, in words. */

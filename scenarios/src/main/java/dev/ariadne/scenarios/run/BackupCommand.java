@@ -17,34 +17,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a backup of a running cluster. */
+/** Writes a consistent backup of a running cluster to a file. */
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes the whole store to a file, as of one moment, with all that was acknowledged before it.",
-            "The file is verified before it gets its name; 'restore' begins a cluster with it.",
+            "Writes a consistent backup of a running cluster to a file.",
+            "",
+            "The backup contains every write that was acknowledged before it began. The file gets its "
+                    + "final name only after verification. Use 'restore' to start a new cluster from it.",
             ""
         },
-        footer = {"", "Exit codes: 0 written and verified, 1 there is no backup, 2 wrong usage."})
+        footer = {"", "Exit codes: 0 written and verified, 1 the backup failed, 2 usage error."})
 public final class BackupCommand implements Callable<Integer> {
     private static final String HTTPS = "https://";
 
-    @Parameters(paramLabel = "FILE", description = "What to write; it must not be there.")
+    @Parameters(paramLabel = "FILE", description = "Backup file to create. It must not exist.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private Path file;
 
     @Option(
             names = "--from",
             defaultValue = "http://127.0.0.1:9121",
-            description = "Where a node serves clients; any will do. Default: ${DEFAULT-VALUE}.")
+            description = "Client address of any node. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private String from;
 
-    @Option(names = "--ca", description = "Who signs the certificates of the nodes, PEM; makes it https.")
+    @Option(names = "--ca", description = "CA certificate (PEM) that signs the nodes' certificates. Enables HTTPS.")
     private @Nullable Path authority;
 
-    @Option(names = "--token-file", description = "Of an administrator; its first line is shown.")
+    @Option(names = "--token-file", description = "File whose first line is an administrator's token.")
     private @Nullable Path tokens;
 
     @Spec
@@ -57,7 +59,7 @@ public final class BackupCommand implements Callable<Integer> {
         try {
             boolean isTls = from.startsWith(HTTPS);
             if (isTls && authority == null) {
-                throw new UsageException("--from says https; --ca has to say who signs the certificates of the nodes");
+                throw new UsageException("an https address in --from needs --ca, the CA certificate of the nodes");
             }
             node = Address.parse(isTls ? from.substring(HTTPS.length()) : from);
         } catch (IllegalArgumentException e) {

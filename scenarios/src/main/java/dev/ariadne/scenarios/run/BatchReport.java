@@ -86,18 +86,18 @@ final class BatchReport {
             case "effect" ->
                 effects.merge(name.get(1), new Effect(values[0], values[1], values[2], values[3]), Effect::plus);
             case "situation" -> situations.merge(name.get(1), values[0], Long::sum);
-            default -> throw new IllegalArgumentException("no total of a batch: " + line);
+            default -> throw new IllegalArgumentException("unknown total in a batch result: " + line);
         }
     }
 
     /** What no run of such a scenario can be without; empty if nothing is missing. */
     List<String> missing() {
         List<String> missing = new ArrayList<>();
-        require(Count.OPERATIONS_DONE, "no operation was done", missing);
-        require(Count.TERMS_WITH_LEADER, "nobody ever led", missing);
+        require(Count.OPERATIONS_DONE, "no operation completed", missing);
+        require(Count.TERMS_WITH_LEADER, "no leader was elected", missing);
         if (scenario.hasFaults()) {
             require(Count.FAULTS, "no fault was planned", missing);
-            require(Count.DONE_UNDER_FAULTS, "nothing was done while faults lasted", missing);
+            require(Count.DONE_UNDER_FAULTS, "no operation completed during faults", missing);
             if (effects.values().stream().allMatch(effect -> effect.felt() == 0)) {
                 missing.add("no fault changed anything");
             }

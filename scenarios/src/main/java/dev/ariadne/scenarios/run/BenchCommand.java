@@ -18,28 +18,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Measures how fast the simulator is, or the checker, or the store. */
+/** Measures the speed of the simulator, the checker or the real store. */
 @Command(
         name = "bench",
         subcommands = BenchStoreCommand.class,
         mixinStandardHelpOptions = true,
         description = {
-            "Measures how fast the simulator is, or the checker, on one thread, or the real store.",
+            "Measures the speed of the simulator, the checker or the real store.",
             "",
-            "sim: runs a frozen workload, the standard swarm, with all oracles on, for clusters of 3, 5 and 7 nodes"
-                    + " and",
-            "for 10, 60 and 600 simulated seconds, and prints the median of several measurements of each. CPU time is",
-            "that of the whole process. Then machines.",
+            "sim: runs a fixed swarm workload on one thread with all oracles enabled, for clusters of 3, "
+                    + "5 and 7 nodes and for 10, 60 and 600 simulated seconds. Prints the median of several "
+                    + "measurements, based on the CPU time of the whole process. Then runs the machines benchmark.",
             "",
-            "machines: runs two threads that take turns, and unmodified servers of ZooKeeper: three of them for ten simulated",
-            "minutes in which nobody asks for anything, and seeds of a minute with three clients. Prints the medians.",
+            "machines: measures switches between two threads, three idle ZooKeeper servers over ten "
+                    + "simulated minutes, and one-minute seeds of ZooKeeper with three clients. Prints the medians.",
             "",
-            "checker: judges recorded and synthetic histories with each engine, and prints the median CPU time of the",
-            "thread from a history in memory to its verdict; '-' where an engine cannot judge the like. Then what the"
-                    + " online",
-            "checker costs for each event. Before all that, the first and a warm call of the searches in Clojure.",
+            "checker: times the first and a warm call of the Clojure API. Then checks recorded and "
+                    + "synthetic histories with each engine on one thread, and prints the median CPU time from a "
+                    + "parsed history to its verdict. A '-' means that the engine does not support the history. "
+                    + "Finally prints the online checker's cost per event.",
             "",
-            "Exit codes: 0 measured, 1 a run found a violation or an engine was wrong, 2 wrong usage.",
+            "Exit codes: 0 measured, 1 a run found a violation or an engine gave a wrong verdict, 2 usage" + " error.",
             ""
         })
 final class BenchCommand implements Callable<Integer> {
@@ -58,55 +57,54 @@ final class BenchCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "WHAT",
-            description = "What to measure: sim, machines or checker; or store, a command of its own.")
+            description = "Benchmark to run: sim, machines or checker. 'bench store' is a separate command.")
     private @Nullable What what;
 
     @Option(
             names = "--quick",
-            description = {
-                "Of sim only the standard: 5 nodes, 60 simulated seconds;",
-                "of checker no synthetic history of more than 10,000 operations."
-            })
+            description = "For sim, measure only 5 nodes and 60 simulated seconds. For checker, skip synthetic "
+                    + "histories of more than 10,000 operations.")
     private boolean quick;
 
     @Option(
             names = "--simulate",
             defaultValue = "1200",
             paramLabel = "SECONDS",
-            description = "Simulated seconds of each measurement (default: ${DEFAULT-VALUE}).")
+            description = "Simulated seconds per measurement (default: ${DEFAULT-VALUE}).")
     private int simulate;
 
     @Option(
             names = "--times",
             defaultValue = "3",
-            description = "How often each size is measured (default: ${DEFAULT-VALUE}).")
+            description = "Number of measurements per size (default: ${DEFAULT-VALUE}).")
     private int times;
 
     @Option(
             names = "--warm-up",
             defaultValue = "12000",
             paramLabel = "SECONDS",
-            description = "Simulated seconds before the first, while the JVM compiles (default: ${DEFAULT-VALUE}).")
+            description = "Simulated seconds of JIT warm-up before the first measurement (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Option(
             names = "--seeds",
             defaultValue = "20",
-            description =
-                    "Of machines, seeds of ZooKeeper that count, after as many that do not (default: ${DEFAULT-VALUE}).")
+            description = "For machines: number of measured ZooKeeper seeds, after the same number of warm-up seeds "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int seeds;
 
     @Option(
             names = "--against",
             paramLabel = "FILE",
-            description = "Compares what sim and machines give with this file, or writes it there if there is none.")
+            description = "Compare the results of sim and machines with this file. If it does not exist, write the "
+                    + "results to it.")
     private @Nullable Path against;
 
     @Option(
             names = "--histories",
             paramLabel = "DIR",
             defaultValue = "${sys:checker.histories}",
-            description = "Where checker finds recorded histories and their expected.tsv.")
+            description = "For checker: directory with recorded histories and their expected.tsv.")
     private @Nullable Path histories;
 
     @Spec
@@ -118,12 +116,12 @@ final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        FuzzCommand.require(what != null, "say what to measure: sim, machines, checker or store");
+        FuzzCommand.require(what != null, "name a benchmark: sim, machines, checker or store");
         if (what == What.checker) {
             return checker();
         }
-        FuzzCommand.require(times > 0, "--times is at least 1, not " + times);
-        FuzzCommand.require(seeds > 0, "--seeds is at least 1, not " + seeds);
+        FuzzCommand.require(times > 0, "--times must be at least 1, not " + times);
+        FuzzCommand.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         if (what == What.sim) {
             sim();
         }
@@ -140,7 +138,7 @@ final class BenchCommand implements Callable<Integer> {
         new FacadeTable(out).print(); // while Clojure has not started
         CheckerTable table = new CheckerTable(out);
         if (histories == null) {
-            out.println("no recorded histories: --histories says where they are");
+            out.println("no recorded histories: pass their directory with --histories");
         } else if (!Files.exists(histories.resolve("expected.tsv"))) {
             out.println("no recorded histories: there is no " + histories.resolve("expected.tsv"));
         } else {
@@ -157,7 +155,7 @@ final class BenchCommand implements Callable<Integer> {
         try {
             bench = new MachineBench();
         } catch (IOException e) {
-            out.println("\nnothing measured of machines: " + e.getMessage());
+            out.println("\ncannot run the machines benchmark: " + e.getMessage());
             return;
         }
         MachineBench.Measured measured = bench.measure(seeds, quick ? 3 : seeds);
@@ -175,7 +173,7 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private void sim() {
-        FuzzCommand.require(simulate > 0, "--simulate is at least 1, not " + simulate);
+        FuzzCommand.require(simulate > 0, "--simulate must be at least 1, not " + simulate);
         PrintWriter out = spec.commandLine().getOut();
         SimBench bench = new SimBench(this::violated);
         bench.measure(Size.STANDARD, Math.max(1, warmUp / Size.STANDARD.seconds()), 1);
@@ -216,7 +214,7 @@ final class BenchCommand implements Callable<Integer> {
         violated = true;
         spec.commandLine()
                 .getErr()
-                .println("the figures are not of whole runs: seed "
+                .println("the figures include an incomplete run: seed "
                         + report.plan().seed() + " FAILED " + report.violation());
     }
 

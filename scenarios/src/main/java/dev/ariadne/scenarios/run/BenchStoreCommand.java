@@ -18,21 +18,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures how fast the real store is. */
+/** Measures the real store: three processes on loopback, each with its own directory. */
 @Command(
         name = "store",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures how fast the real store is: three processes on loopback with a directory each.",
+            "Measures the real store: three processes on loopback, each with its own directory.",
             "",
-            "Prints what the machine gives (a sync, a round trip), then throughput and latency of puts and gets for",
-            "growing numbers of clients, which all ask the leader, and what an operation costs all three nodes",
-            "together in CPU time and in bytes written. The same for etcd, over gRPC and JSON, if it is on the path.",
+            "Prints this computer's fsync and round-trip times. Then prints throughput and latency of "
+                    + "puts and gets for increasing numbers of clients, which all connect to the leader, and the "
+                    + "CPU time and bytes written per operation, summed over the three nodes. If etcd is on the "
+                    + "PATH, it is measured in the same way, over gRPC and JSON.",
             "",
-            "With --puts, something else: so many puts on 100,000 keys by 64 clients, with 512 MiB of heap for each",
-            "process, and what becomes of heap, disks and latency; then all three are killed and started again.",
+            "With --puts, runs a soak test instead: 64 clients send N puts to 100,000 keys, and each node"
+                    + " has 512 MiB of heap. The test reports heap use, disk use and latency, then kills and "
+                    + "restarts all three nodes.",
             "",
-            "Exit codes: 0 measured, 1 it could not be measured, 2 wrong usage.",
+            "Exit codes: 0 measured, 1 the measurement failed, 2 usage error.",
             ""
         })
 final class BenchStoreCommand implements Callable<Integer> {
@@ -40,33 +42,37 @@ final class BenchStoreCommand implements Callable<Integer> {
     private static final long PAUSE_NANOS = 200_000_000;
     private static final List<Integer> CLIENTS = List.of(1, 16, 64, 256);
 
-    @Option(names = "--quick", description = "Once, for two seconds each, instead of three times for five.")
+    @Option(
+            names = "--quick",
+            description = "Measure each case once for two seconds, instead of three times for five seconds.")
     private boolean quick;
 
     @Option(
             names = "--jetcd",
             paramLabel = "DIR",
-            description = "Also ask both stores through their Java clients; the jars of jetcd are there.")
+            description = "Also measure both stores through their Java clients. DIR contains the jars of jetcd.")
     private @Nullable Path jetcd;
 
-    @Option(names = "--puts", paramLabel = "N", description = "Put so often, and look at what that leaves.")
+    @Option(names = "--puts", paramLabel = "N", description = "Run the soak test with N puts.")
     private long puts;
 
-    @Option(names = "--one-down", description = "With --puts: a follower is down from the first tenth to the last.")
+    @Option(
+            names = "--one-down",
+            description = "With --puts: keep one follower down, except during the first and last tenth of the puts.")
     private boolean oneDown;
 
     @Option(
             names = "--jvm",
             split = " ",
             defaultValue = "-XX:+UseG1GC",
-            description = "With --puts: what the nodes' JVMs are told. Default: ${DEFAULT-VALUE}.")
+            description = "With --puts: JVM options of the nodes. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private List<String> jvm;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Below which directory the data is, until the end. Default: that for temporary files.")
+            description = "Parent directory for the nodes' temporary data. Default: the system's temporary directory.")
     private @Nullable Path data;
 
     @Spec
@@ -75,9 +81,9 @@ final class BenchStoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        FuzzCommand.require(puts >= 0, "--puts is a number of puts, not " + puts);
-        FuzzCommand.require(puts > 0 || !oneDown, "--one-down is of use with --puts only");
-        FuzzCommand.require(puts == 0 || jetcd == null, "--jetcd is of no use with --puts");
+        FuzzCommand.require(puts >= 0, "--puts must not be negative, but is " + puts);
+        FuzzCommand.require(puts > 0 || !oneDown, "--one-down requires --puts");
+        FuzzCommand.require(puts == 0 || jetcd == null, "--jetcd cannot be combined with --puts");
         try {
             Path directory = data == null
                     ? Files.createTempDirectory("ariadne-bench-")

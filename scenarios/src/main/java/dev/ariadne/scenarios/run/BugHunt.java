@@ -83,6 +83,7 @@ record BugHunt(
     }
 
     private static void require(boolean holds, PlantedBug bug, int exit) {
-        FuzzCommand.require(holds, "the run with " + bug.name() + " planted broke down, with exit code " + exit);
+        FuzzCommand.require(
+                holds, "the run with " + bug.name() + " planted ended unexpectedly, with exit code " + exit);
     }
 }

@@ -55,7 +55,7 @@ final class BugResults {
                             .map(First::parse)
                             .toList());
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new UsageException(file + ": '" + line + "' is no result: " + e.getMessage());
+            throw new UsageException(file + ": '" + line + "' is not a valid result: " + e.getMessage());
         }
     }
 

@@ -18,50 +18,50 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Plants known faults, one at a time, and sees which oracle finds each and after how many seeds. */
+/** Plants known bugs one at a time, and shows which oracle finds each. */
 @Command(
         name = "bugs",
         mixinStandardHelpOptions = true,
         description = {
-            "Plants known bugs, one at a time, and shows which oracle finds each.",
+            "Plants known bugs one at a time, and shows which oracle finds each.",
             "",
-            "Each is a patch in scenarios/bugs, which is applied to a copy of the sources. Seeds are run in several",
-            "ranges, each up to the first that fails. Benign changes are planted as well, and nothing should be found;",
-            "and changes that make runs of one seed differ, which 'prove' should find. What was done is kept by commit,",
-            "and not done again.",
+            "Each bug is a patch in scenarios/bugs, which is applied to a copy of the sources. The "
+                    + "command runs several ranges of seeds, and stops each range at its first failure. Some "
+                    + "patches are benign and must cause no failure. Others break determinism, which 'prove' must "
+                    + "detect. Results are saved by commit and reused.",
             "",
-            "Exit codes: 0 all as expected, 1 some not, 2 wrong usage.",
+            "Exit codes: 0 all results are as expected, 1 some are not, 2 usage error.",
             ""
         })
 final class BugsCommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Which changes (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Patches to plant (default: all).")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--scenario", description = "Which scenario (default: the one that each patch names).")
+    @Option(names = "--scenario", description = "Scenario to run (default: the one that each patch names).")
     private @Nullable String scenario;
 
-    @Option(names = "--ranges", description = "How many ranges of seeds (default: 5, and 1 for benign changes).")
+    @Option(names = "--ranges", description = "Number of seed ranges (default: 5, or 1 for benign patches).")
     private @Nullable Integer ranges;
 
-    @Option(names = "--seeds", description = "How many seeds in each (default: 600, and 500 for benign changes).")
+    @Option(names = "--seeds", description = "Number of seeds in each range (default: 600, or 500 for benign patches).")
     private @Nullable Long seeds;
 
-    @Option(names = "--jobs", description = "How many seeds at a time (default: one a processor).")
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--results", description = "Keep results in this folder (default: scenarios/target/bugs-results).")
+    @Option(names = "--results", description = "Directory for the results (default: scenarios/target/bugs-results).")
     private @Nullable Path results;
 
-    @Option(names = "--markdown", description = "Run nothing: show the kept results of this commit as Markdown.")
+    @Option(names = "--markdown", description = "Only print the saved results of this commit, as Markdown.")
     private boolean markdown;
 
-    @Option(names = "--check", description = "Run nothing: only see whether every patch still applies.")
+    @Option(names = "--check", description = "Only check that every patch still applies.")
     private boolean check;
 
-    @Option(names = "--proofs", description = "Only replay the saved plan of each bug, with it and without it.")
+    @Option(names = "--proofs", description = "Only replay the saved plan of each bug, with and without the bug.")
     private boolean proofs;
 
-    @Option(names = "--save-plans", description = "Save a small plan for every bug that is found and has none.")
+    @Option(names = "--save-plans", description = "Save a shrunk plan for each bug that is found and has no plan yet.")
     private boolean savePlans;
 
     @Spec
@@ -70,9 +70,9 @@ final class BugsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        FuzzCommand.require(jobs == null || jobs > 0, "--jobs is at least 1, not " + jobs);
-        FuzzCommand.require(seeds == null || seeds > 0, "--seeds is at least 1, not " + seeds);
-        FuzzCommand.require(ranges == null || ranges > 0, "--ranges is at least 1, not " + ranges);
+        FuzzCommand.require(jobs == null || jobs > 0, "--jobs must be at least 1, not " + jobs);
+        FuzzCommand.require(seeds == null || seeds > 0, "--seeds must be at least 1, not " + seeds);
+        FuzzCommand.require(ranges == null || ranges > 0, "--ranges must be at least 1, not " + ranges);
         Checkout checkout = Checkout.ofThisProgram();
         List<PlantedBug> bugs = choose(PlantedBug.all(checkout.bugs()));
         if (check) {
@@ -89,7 +89,8 @@ final class BugsCommand implements Callable<Integer> {
         for (String name : names) {
             FuzzCommand.require(
                     byName.containsKey(name),
-                    "there is no bug '" + name + "', only " + Joiner.on(", ").join(byName.keySet()));
+                    "unknown bug '" + name + "'; the bugs are "
+                            + Joiner.on(", ").join(byName.keySet()));
         }
         Scenario forAll = scenario == null ? null : FuzzCommand.scenario(scenario);
         return all.stream()
@@ -127,7 +128,9 @@ final class BugsCommand implements Callable<Integer> {
         boolean isChanged = commit.endsWith("-dirty");
         BugResults kept = isChanged ? BugResults.ofChangedTree() : BugResults.of(folder(checkout), commit);
         if (isChanged) {
-            spec.commandLine().getErr().println("ariadne: the sources differ from any commit; no result is kept");
+            spec.commandLine()
+                    .getErr()
+                    .println("ariadne: results will not be saved, because the working tree has uncommitted changes");
         }
         List<Caught> all = new ArrayList<>();
         int broken = 0;
@@ -138,7 +141,7 @@ final class BugsCommand implements Callable<Integer> {
                     all.add(run(checkout, bug, kept));
                 }
             } catch (UsageException e) {
-                broken++; // the others are worth knowing all the same
+                broken++; // Continue with the remaining bugs.
                 spec.commandLine().getErr().println("ariadne: " + e.getMessage());
             }
         }

@@ -72,7 +72,7 @@ record CampaignChunk(
     static CampaignChunk parse(String line) {
         List<String> fields = Splitter.on('\t').splitToList(line);
         if (fields.size() != 8) {
-            throw new IllegalArgumentException("a line has 8 fields, not " + fields.size());
+            throw new IllegalArgumentException("a line must have 8 fields, not " + fields.size());
         }
         return new CampaignChunk(
                 Scenario.named(fields.get(0)),

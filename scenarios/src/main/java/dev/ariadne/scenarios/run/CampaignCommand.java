@@ -23,47 +23,52 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs many seeds of all scenarios, and goes on where it was stopped. */
+/** Runs many seeds of all scenarios, and resumes after an interruption. */
 @Command(
         name = "campaign",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs many seeds of all scenarios, and goes on where it was stopped.",
+            "Runs many seeds of all scenarios, and resumes after an interruption.",
             "",
-            "The seeds are shared out among the scenarios, and run in rows, of all scenarios in turn. Each row that is",
-            "done is kept in a file of the commit, so that the same command goes on after the last; of a changed tree",
-            "nothing is kept. The table at the end is about all rows so far.",
+            "The seeds are divided evenly among the scenarios and run in chunks called rows, one scenario"
+                    + " after another. Each finished row is saved in a file named after the current commit, so the "
+                    + "same command resumes after the last row. Nothing is saved if the working tree has "
+                    + "uncommitted changes. The final table covers all rows so far.",
             "",
-            "Shards keep a file each. Whoever has all files in one folder and runs the same command there, without",
-            "--shard, gets the table of all, and runs what is missing.",
+            "Each shard writes its own file. To combine them, copy the files into one directory and run "
+                    + "the same command without --shard. It runs the missing rows and prints the combined table.",
             ""
         })
 final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             defaultValue = "30000",
-            description = "How many seeds in all (default: ${DEFAULT-VALUE}).")
+            description = "Total number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--row", defaultValue = "100", description = "Seeds in a row (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--row",
+            defaultValue = "100",
+            description = "Number of seeds in a row (default: ${DEFAULT-VALUE}).")
     private long row;
 
-    @Option(names = "--jobs", description = "How many at a time (default: one a processor).")
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(
             names = "--results",
             defaultValue = "scenarios/target/campaign",
-            description = "Folder of what is done (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the finished rows (default: ${DEFAULT-VALUE}).")
     private Path results = Path.of("scenarios", "target", "campaign");
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Run the I-th of N parts of the rows (default: what SIM_SHARD or the job scheduler says).")
+            description = "Split the rows into N shards and run shard I (default: from SIM_SHARD or the job scheduler's"
+                    + " environment).")
     private @Nullable String shardAsked;
 
-    @Option(names = "--no-run", description = "Run nothing; say what is done, and which rows are missing.")
+    @Option(names = "--no-run", description = "Only print the saved results and the missing rows.")
     private boolean noRun;
 
     @Spec
@@ -72,13 +77,15 @@ final class CampaignCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        FuzzCommand.require(seeds > 0, "--seeds is at least 1, not " + seeds);
-        FuzzCommand.require(row > 0, "--row is at least 1, not " + row);
-        FuzzCommand.require(jobs == null || jobs > 0, "--jobs is at least 1, not " + jobs);
+        FuzzCommand.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
+        FuzzCommand.require(row > 0, "--row must be at least 1, not " + row);
+        FuzzCommand.require(jobs == null || jobs > 0, "--jobs must be at least 1, not " + jobs);
         PrintWriter out = spec.commandLine().getOut();
         String commit = Reproduction.commit();
         boolean isChanged = commit.endsWith("-dirty") || commit.equals("unknown");
-        FuzzCommand.require(!noRun || !isChanged, "of a changed tree nothing is kept; commit first");
+        FuzzCommand.require(
+                !noRun || !isChanged,
+                "--no-run needs a clean git checkout, because results are saved by commit; commit your changes first");
         Shard shard = FuzzCommand.shard(shardAsked);
         String part = shard.equals(Shard.ALL) ? "" : "." + shard.index() + "-of-" + shard.count();
         Path file = isChanged ? null : results.resolve(commit + part + ".tsv");
@@ -104,7 +111,7 @@ final class CampaignCommand implements Callable<Integer> {
         }
     }
 
-    /** What the shard has to run and nobody has yet. */
+    /** Returns the rows of this shard that have no saved result. */
     private List<Row> missing(List<CampaignChunk> done, Shard shard) {
         Scenario[] scenarios = Scenario.values();
         long each = (seeds + scenarios.length - 1) / scenarios.length;
@@ -124,7 +131,7 @@ final class CampaignCommand implements Callable<Integer> {
         return missing;
     }
 
-    /** What this commit has done, in all shards that left their file here; a row that ran twice counts once. */
+    /** Reads the saved rows of a commit from the files of all shards. A row that ran twice counts once. */
     private List<CampaignChunk> read(String commit) throws IOException {
         Map<String, CampaignChunk> done = new LinkedHashMap<>();
         for (Path file : files(commit)) {
@@ -133,7 +140,7 @@ final class CampaignCommand implements Callable<Integer> {
                     CampaignChunk chunk = CampaignChunk.parse(line);
                     done.putIfAbsent(chunk.scenario() + " " + chunk.from(), chunk);
                 } catch (IllegalArgumentException e) {
-                    throw new UsageException(file + ": '" + line + "' is no row of seeds: " + e.getMessage());
+                    throw new UsageException(file + ": '" + line + "' is not a valid row: " + e.getMessage());
                 }
             }
         }

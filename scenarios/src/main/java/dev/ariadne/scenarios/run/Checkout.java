@@ -59,7 +59,8 @@ record Checkout(Path root) {
                 .start();
         String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (exitOf(git) != 0) {
-            throw new UsageException("results are kept by commit, and git names none: " + said);
+            throw new UsageException(
+                    "results are saved by commit, but git cannot identify the current commit: " + said);
         }
         return said;
     }
@@ -114,7 +115,7 @@ record Checkout(Path root) {
         String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (exitOf(git) != 0) {
             throw new UsageException(
-                    bug.patch() + " does not apply: " + said.lines().findFirst().orElse("git says no more"));
+                    bug.patch() + " does not apply: " + said.lines().findFirst().orElse("git gave no reason"));
         }
     }
 

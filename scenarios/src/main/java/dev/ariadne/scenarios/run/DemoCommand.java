@@ -21,48 +21,59 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs a cluster to play with. */
+/** Starts a local cluster of the key-value store, with a web page to inject faults. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts a cluster of the replicated key-value store to play with, and a page that shows it.",
+            "Starts a local cluster of the key-value store, with a web page to inject faults.",
             "",
-            "Each node is a process of its own with its own socket and directory. Clients write and read all the",
-            "time, and what they see is judged as it happens. Kill, pause, cut off, add and remove nodes as you like,",
-            "on the page or, with --no-page, by typing: kill N|all, restart N|all, pause N, resume N, cut N,M, heal,",
-            "add, remove N, tour. Ctrl-C stops all.",
+            "Each node is a separate process with its own sockets and data directory. Clients read and "
+                    + "write continuously, and their history is checked for linearizability as it grows. Use the "
+                    + "page to kill, pause, isolate, add and remove nodes. With --no-page, type commands instead: "
+                    + "kill N|all, restart N|all, pause N, resume N, cut N,M, heal, add, remove N, tour. Ctrl-C "
+                    + "stops the cluster.",
             ""
         },
         footerHeading = "%nExit codes:%n",
         footer = {
-            "  2 wrong usage or it cannot run here; after --tour --no-page, 0 or, if what clients saw is not",
-            "  linearizable, 1."
+            "  0 the history is linearizable, 1 it is not (both after --tour --no-page);",
+            "  2 usage error, or the cluster cannot run on this computer."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final int NODES_MAX = 7;
 
-    @Option(names = "--nodes", defaultValue = "3", description = "How many, 1 to 7. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--nodes",
+            defaultValue = "3",
+            description = "Number of nodes, from 1 to 7. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(
             names = "--data",
-            description = "Keep the data in this directory, and go on with what is there. Default: a temporary one.")
+            description = "Keep the nodes' data in this directory, and resume from it. Default: a temporary directory.")
     private @Nullable Path data;
 
-    @Option(names = "--tour", description = "Show what there is to see: leader killed, leader cut off, all killed.")
+    @Option(
+            names = "--tour",
+            description = "Run a scripted sequence of faults: kill the leader, isolate the leader, kill all nodes.")
     private boolean tour;
 
-    @Option(names = "--no-page", description = "Show it as lines here; with --tour, end after the tour.")
+    @Option(
+            names = "--no-page",
+            description = "Use the terminal instead of a web page. With --tour, exit after the tour.")
     private boolean noPage;
 
-    @Option(names = "--port", defaultValue = "0", description = "Where the page is, on loopback. Default: any.")
+    @Option(
+            names = "--port",
+            defaultValue = "0",
+            description = "Loopback port of the web page. Default: any free port.")
     private int port;
 
     @Option(
             names = "--export",
-            description = "At the end, write history.edn and faults.plan into this directory, for 'check'"
-                    + " and 'replay --plan'.")
+            description = "On exit, write history.edn and faults.plan to this directory, for 'check' and 'replay "
+                    + "--plan'.")
     private @Nullable Path export;
 
     @Spec
@@ -72,7 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (nodes < 1 || nodes > NODES_MAX) {
-            throw new UsageException("--nodes " + nodes + " is not within 1 to " + NODES_MAX);
+            throw new UsageException("--nodes must be between 1 and " + NODES_MAX + ", not " + nodes);
         }
         Path directory = data == null ? Files.createTempDirectory("ariadne-demo-") : data;
         try {
@@ -95,7 +106,7 @@ public final class DemoCommand implements Callable<Integer> {
         } else {
             DemoServer server = new DemoServer(demo, port);
             out.println();
-            out.println("  " + server.url() + "   ← open this in a browser; Ctrl-C here stops all");
+            out.println("  " + server.url() + "   ← open this in a browser; Ctrl-C here stops the cluster");
             out.flush();
         }
         if (tour) {
@@ -136,7 +147,7 @@ public final class DemoCommand implements Callable<Integer> {
             }
         } catch (IOException e) {
             PrintWriter err = spec.commandLine().getErr();
-            err.println("ariadne: at the end: " + e.getMessage());
+            err.println("ariadne: during shutdown: " + e.getMessage());
             err.flush();
         }
     }

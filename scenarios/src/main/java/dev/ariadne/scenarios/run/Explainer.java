@@ -130,7 +130,7 @@ final class Explainer {
         }
         if (first.size() > KINDS_MAX) {
             out.println();
-            out.println("Only " + KINDS_MAX + " kinds are explained; 'replay --shrink' does it for the others.");
+            out.println("Only " + KINDS_MAX + " kinds are explained; use 'replay --shrink' for the others.");
             out.flush();
         }
     }
@@ -151,7 +151,7 @@ final class Explainer {
         out.println();
         if (again == null) {
             out.println("seed " + whole.seed() + " did not fail again with " + file
-                    + ": 'prove' tells what decides beside the seed");
+                    + ": the run is not deterministic; use 'prove' to find the cause");
             return;
         }
         out.printf(Locale.ROOT, "%s, seed %d%n", again.oracle(), whole.seed());

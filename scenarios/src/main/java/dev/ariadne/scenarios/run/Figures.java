@@ -37,7 +37,7 @@ final class Figures {
             try {
                 kept.put(line.substring(0, Math.max(0, tab)), Double.valueOf(line.substring(tab + 1)));
             } catch (NumberFormatException e) {
-                throw new IOException(file + " holds no figures: " + line, e);
+                throw new IOException(file + " contains a line that is not a benchmark result: " + line, e);
             }
         }
         return kept;

@@ -22,22 +22,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs seeds of a scenario and says what they found. */
+/** Runs seeds of a scenario and reports the failures. */
 @Command(
         name = "fuzz",
         description = {
-            "Runs seeds of a scenario and says what they found.",
+            "Runs seeds of a scenario and reports the failures.",
             "",
-            "Each seed draws a plan of faults and operations, runs it, checks every oracle after every event and",
-            "the recorded history at the end. Failures that say nearly the same are of one kind. Each kind is listed"
-                    + " with",
-            "its seeds, and the first failure of it is explained: its plan is cut down to what the failure needs, and"
-                    + " the",
-            "events are listed that led to it.",
+            "Each seed generates a plan of faults and client operations, and runs it. The oracles check "
+                    + "every event, and the recorded history is checked at the end. Similar failures are grouped "
+                    + "into one kind. The report lists the seeds of each kind, shrinks the first failing plan, and "
+                    + "shows the events that led to the failure.",
             "",
-            "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe,",
-            "disk-and-crash, reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites; and",
-            "zookeeper, which runs unmodified servers of Apache ZooKeeper. Maven fetches them on first use.",
+            "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
+                    + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
+                    + "unrestricted and rewrites test the key-value store. The scenario zookeeper runs unmodified "
+                    + "Apache ZooKeeper servers, which Maven downloads on first use.",
             ""
         })
 final class FuzzCommand implements Callable<Integer> {
@@ -51,43 +50,52 @@ final class FuzzCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             defaultValue = "swarm",
-            description = "Which scenario (default: ${DEFAULT-VALUE}).")
+            description = "Scenario to run (default: ${DEFAULT-VALUE}).")
     private String scenario = "swarm";
 
-    @Option(names = "--seeds", defaultValue = "500", description = "How many seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", defaultValue = "500", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--from", defaultValue = "1", description = "The first seed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(names = "--jobs", description = "How many at a time (default: one a processor).")
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--time", description = "Begin no seed after this long, such as 90s, 10m or 2h.")
+    @Option(names = "--time", description = "Start no more seeds after this time, such as 90s, 10m or 2h.")
     private @Nullable String time;
 
-    @Option(names = "--failures", description = "Begin no seed once so many have failed; all below them are run.")
+    @Option(
+            names = "--failures",
+            description = "Start no more seeds after this many failures. All lower seeds still finish.")
     private @Nullable Integer failuresMax;
 
-    @Option(names = "--stats", description = "Say what happened in all runs, and what never did.")
+    @Option(
+            names = "--stats",
+            description = "Print statistics of all runs, including faults that had no effect and situations that never "
+                    + "occurred.")
     private boolean stats;
 
     @Option(
             names = "--shrink-seconds",
             defaultValue = "20",
-            description = "How long to cut the plan of a failure down (default: ${DEFAULT-VALUE}; 0 for not at all).")
+            description = "Time limit for shrinking a failing plan; 0 disables shrinking (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Run the I-th of N parts of the seeds (default: what SIM_SHARD or the job scheduler says).")
+            description = "Split the seeds into N shards and run shard I (default: from SIM_SHARD or the job "
+                    + "scheduler's environment).")
     private @Nullable String shardAsked;
 
-    @Option(names = "--results", paramLabel = "DIR", description = "Keep the result of this shard there, for 'merge'.")
+    @Option(
+            names = "--results",
+            paramLabel = "DIR",
+            description = "Write the result of this shard to DIR, for 'merge'.")
     private @Nullable Path results;
 
-    @Option(names = "--hashes", description = "Write 'SEED HASH' of every run to this file, in order of seeds.")
+    @Option(names = "--hashes", description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
     private @Nullable Path hashes;
 
     @Spec
@@ -98,9 +106,9 @@ final class FuzzCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PlanSource chosen = choice.find(scenario);
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        require(threads > 0, "--jobs is at least 1, not " + threads);
-        require(seeds > 0, "--seeds is at least 1, not " + seeds);
-        require(failuresMax == null || failuresMax > 0, "--failures is at least 1, not " + failuresMax);
+        require(threads > 0, "--jobs must be at least 1, not " + threads);
+        require(seeds > 0, "--seeds must be at least 1, not " + seeds);
+        require(failuresMax == null || failuresMax > 0, "--failures must be at least 1, not " + failuresMax);
         long deadline = time == null ? Long.MAX_VALUE : System.nanoTime() + nanos(time);
         PrintWriter out = spec.commandLine().getOut();
         Shard shard = shard(shardAsked);
@@ -152,7 +160,7 @@ final class FuzzCommand implements Callable<Integer> {
         return failures.isEmpty() && batch.missing().isEmpty() ? 0 : 1;
     }
 
-    /** The shard that was asked for, or else the one that a job scheduler means. */
+    /** Returns the requested shard, or else the one that the job scheduler's environment selects. */
     static Shard shard(@Nullable String asked) {
         try {
             return asked == null ? Shard.of(System.getenv()) : Shard.parse(asked);
@@ -177,7 +185,7 @@ final class FuzzCommand implements Callable<Integer> {
 
     private static long nanos(String duration) {
         Matcher matcher = DURATION.matcher(duration);
-        require(matcher.matches(), "--time is a number of s, m or h, such as 10m, not '" + duration + "'");
+        require(matcher.matches(), "--time must be a duration such as 90s, 10m or 2h, not '" + duration + "'");
         long seconds = switch (matcher.group(2)) {
             case "s" -> 1;
             case "m" -> 60;

@@ -29,7 +29,7 @@ final class JvmTwin implements Twin {
     JvmTwin(Path home, List<String> scenario, List<String> options) throws IOException {
         Path java = home.resolve("bin/java");
         if (!Files.isExecutable(java)) {
-            throw new UsageException("--jvm is the home of a JDK, but there is no " + java);
+            throw new UsageException("--jvm must be the home directory of a JDK, but there is no " + java);
         }
         List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:+UseParallelGC"));
         command.addAll(options);

@@ -18,23 +18,23 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Main.OWN_VERSION,
         description = {
-            "Deterministic simulation for distributed systems: a Raft library and a key-value store",
-            "run on a virtual clock, network and disk that fail as a seed tells them to.",
+            "Deterministic simulation testing for distributed systems on the JVM. Programs run on a "
+                    + "simulated clock, network and disk, with faults that are generated from a seed.",
             ""
         },
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
             "  " + Launcher.VARIABLE + " fuzz swarm --seeds 2000",
-            "  " + Launcher.VARIABLE + " replay swarm --seed 17 --trace story.txt",
+            "  " + Launcher.VARIABLE + " replay swarm --seed 17 --trace trace.txt",
             "  " + Launcher.VARIABLE + " bugs",
             "",
-            "Exit codes: 0 nothing found, 1 something found, 2 wrong usage or unreadable input; check also 3, undecided."
+            "Exit codes: 0 passed, 1 a failure was found, 2 usage error or unreadable input, 3 undecided or incomplete."
         })
 public final class Main implements Runnable {
     static final String OWN_VERSION = "Ariadne 0.2.0";
 
-    /** Each is called as its class, without "Command". */
+    /** The name of each command is derived from its class name. */
     private static final List<Class<?>> COMMANDS = List.of(
             FuzzCommand.class,
             MergeCommand.class,
@@ -62,13 +62,19 @@ public final class Main implements Runnable {
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private CommandSpec spec;
 
-    /** @param args as typed */
+    /** Runs a command and exits with its status. */
     public static void main(String[] args) {
         String[] known = args.length == 0 ? new String[] {"--help"} : args;
-        System.exit(commandLine(known).execute(args));
+        try {
+            System.exit(commandLine(known).execute(args));
+        } catch (OutOfMemoryError e) {
+            System.err.println("ariadne: out of memory (" + e.getMessage() + "); the heap limit is "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with JAVA_TOOL_OPTIONS=-Xmx<size>");
+            System.exit(CommandLine.ExitCode.USAGE);
+        }
     }
 
-    /** One that knows all commands, or only what is called: to describe them all takes half of the time of a start. */
+    /** Builds the parser with only the requested command where possible, which halves the start-up time. */
     static CommandLine commandLine(String... args) {
         CommandLine commandLine = new CommandLine(new Main());
         String first = args.length == 0 ? "" : args[0];
@@ -102,7 +108,7 @@ public final class Main implements Runnable {
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    /** A command as the list of all shows it: without its options. */
+    /** Describes a command for the list of commands, without loading its options. */
     private static CommandSpec listed(Class<?> type) {
         Command command = type.getAnnotation(Command.class);
         CommandSpec spec = CommandSpec.create().name(command.name());
@@ -110,7 +116,7 @@ public final class Main implements Runnable {
         return spec;
     }
 
-    /** Runs the command; one whose `--version` may also name that of another system prints ours if it names none. */
+    /** Runs the command. Where {@code --version} selects a ZooKeeper version, it prints Ariadne's version if it has no value. */
     private static int execute(ParseResult parsed) {
         ParseResult command = parsed;
         while (command.hasSubcommand()) {
@@ -124,7 +130,7 @@ public final class Main implements Runnable {
         return new CommandLine.RunLast().execute(parsed);
     }
 
-    /** What is wrong with the world or the wish, in a line; null for what is a mistake of ours. */
+    /** Returns a one-line message for a usage or file error, or null for an internal error. */
     private static @Nullable String explain(Exception e) {
         if (e instanceof UsageException) {
             return e.getMessage();

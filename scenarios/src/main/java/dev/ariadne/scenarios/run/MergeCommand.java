@@ -17,23 +17,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes one report of what the shards of a batch came to. */
+/** Combines the results of shards into one report, and lists the missing shards. */
 @Command(
         name = "merge",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes one report of the shards of a batch, and says which are missing.",
-            "'fuzz --shard I/N --results DIR' writes them.",
+            "Combines the results of shards into one report, and lists the missing shards.",
+            "",
+            "Write the results with 'fuzz --shard I/N --results DIR'.",
             ""
         })
 final class MergeCommand implements Callable<Integer> {
     private static final int FAILURES_SHOWN = 10;
     private static final int INCOMPLETE = 3;
 
-    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Results of shards, or folders that hold them.")
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Result files, or directories that contain them.")
     private List<Path> paths = List.of();
 
-    @Option(names = "--stats", description = "Say what happened in all runs, and what never did.")
+    @Option(
+            names = "--stats",
+            description = "Print statistics of all runs, including faults that had no effect and situations that never "
+                    + "occurred.")
     private boolean stats;
 
     @Spec
@@ -49,8 +53,8 @@ final class MergeCommand implements Callable<Integer> {
                     .merge(result.shard().index(), result, MergeCommand::longer);
             FuzzCommand.require(
                     twin.runs() != result.runs() || twin.hash().equals(result.hash()),
-                    file + ": shard " + result.shard() + " ran twice, and not alike: 'prove "
-                            + result.batch().get(1) + "' finds out why");
+                    file + ": shard " + result.shard() + " ran twice with different results; run 'prove "
+                            + result.batch().get(1) + "' to find the cause");
         }
         int code = 0;
         for (SortedMap<Integer, ShardResult> shards : batches.values()) {
@@ -75,7 +79,7 @@ final class MergeCommand implements Callable<Integer> {
                 files.add(path);
             }
         }
-        FuzzCommand.require(!files.isEmpty(), paths.get(0) + ": no result of a shard in it (*.tsv)");
+        FuzzCommand.require(!files.isEmpty(), paths.get(0) + ": the directory contains no shard results (*.tsv)");
         return files;
     }
 
@@ -83,7 +87,7 @@ final class MergeCommand implements Callable<Integer> {
         return other.runs() > one.runs() ? other : one;
     }
 
-    /** Prints what the shards came to, and tells whether nothing was found. */
+    /** Prints the combined result, and returns true if the batch passed. */
     private boolean report(List<ShardResult> shards) {
         PrintWriter out = spec.commandLine().getOut();
         List<String> names = shards.get(0).batch();
@@ -105,7 +109,7 @@ final class MergeCommand implements Callable<Integer> {
         return failures.isEmpty() && batch.missing().isEmpty();
     }
 
-    /** What has to be run to make the batch whole. */
+    /** Lists the shards and seeds that have not run. */
     private static List<String> missing(List<ShardResult> shards) {
         List<String> missing = new ArrayList<>();
         int count = shards.get(0).shard().count();

@@ -12,7 +12,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Says which oracle a plan fails, as it is and without each of its faults: what {@link Proofs} runs with each bug planted. */
-@Command(name = "needs", hidden = true, description = "Says what a plan fails, and what without each of its faults.")
+@Command(
+        name = "needs",
+        hidden = true,
+        description = "Prints the oracle that a plan violates, and the result without each of its faults.")
 final class NeedsCommand implements Callable<Integer> {
     /** Before each answer: that of the whole plan, and those without its first fault, its second, and so on. */
     static final String ANSWER = "fails: ";

@@ -24,19 +24,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs one node of the store until it is told to stop. */
+/** Runs one node of the replicated key-value store. */
 @Command(
         name = "node",
         mixinStandardHelpOptions = true,
         description = {
             "Runs one node of the replicated key-value store.",
             "",
-            "It has the flags, with one dash or two, and the HTTP interface of etcd's raftexample; but a PUT answers once it is committed,",
-            "and a GET never returns a stale value.",
-            "An empty or absent data directory makes it a new node: one of the first ones, or, with --join, one that",
-            "was added to a cluster that runs already. Stop it with Ctrl-C.",
-            "Every option can stand in a file (--config) or in the environment (ARIADNE_PORT for --port); the command",
-            "line comes first, then the environment.",
+            "The node accepts the flags (with one dash or two) and the HTTP requests of etcd's "
+                    + "raftexample. Unlike raftexample, it responds to a PUT only after the commit, and a GET never"
+                    + " returns a stale value.",
+            "",
+            "With an empty or missing data directory, the node starts as a founding member of a new "
+                    + "cluster, or with --join as a new member of a running cluster. Stop it with Ctrl-C.",
+            "",
+            "Every option can also be set in a file (--config) or in the environment (ARIADNE_PORT for "
+                    + "--port). The command line overrides the environment, which overrides the file.",
             ""
         },
         footerHeading = "%nExample:%n",
@@ -46,91 +49,92 @@ import picocli.CommandLine.Spec;
             "  curl -L http://127.0.0.1:9121/my-key -XPUT -d foo",
             "  curl -L http://127.0.0.1:9121/my-key",
             "",
-            "Exit codes: 0 stopped, 1 it cannot run or has failed, 2 wrong usage."
+            "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error."
         })
 public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = {"--cluster", "-cluster"},
             defaultValue = "http://127.0.0.1:9021",
             split = ",",
-            description =
-                    "Where each node listens for the others, separated by commas; the same list for all nodes. Default: ${DEFAULT-VALUE}.")
+            description = "Comma-separated peer addresses of all nodes. Every node must get the same list. Default: "
+                    + "${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private List<String> cluster;
 
     @Option(
             names = {"--id", "-id"},
             defaultValue = "1",
-            description = "Which of them this node is, counting from 1. Default: ${DEFAULT-VALUE}.")
+            description = "ID of this node: its position in --cluster, counting from 1. Default: ${DEFAULT-VALUE}.")
     private int id;
 
     @Option(
             names = {"--port", "-port"},
             defaultValue = "9121",
-            description =
-                    "Where it serves clients, on the host of its address in --cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Port for clients, on the host of this node's peer address. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(
             names = {"--join", "-join"},
-            description = "Join a cluster that runs already and has been told of this node (POST /ID); --cluster then"
-                    + " says where some of its nodes are. Means nothing to a node that has joined before.")
+            description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists "
+                    + "some of its nodes. Ignored once the node has joined.")
     private boolean join;
 
-    @Option(names = "--listen", description = "Where it listens for the others. Default: its place in --cluster.")
+    @Option(
+            names = "--listen",
+            description = "Address on which this node listens for peers. Default: its entry in --cluster.")
     private @Nullable String listen;
 
-    @Option(names = "--data", description = "Its directory. Default: ariadne-ID in the working directory.")
+    @Option(names = "--data", description = "Data directory. Default: ariadne-ID in the working directory.")
     private @Nullable Path data;
 
     @Option(
             names = "--sessions",
             defaultValue = "10000",
-            description = "Sessions that the cluster remembers; the same for all nodes, and for ever. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Maximum number of client sessions. It must be the same on all nodes, and can never change. "
+                    + "Default: ${DEFAULT-VALUE}.")
     private int sessions;
 
     @Option(
             names = "--waiting",
             defaultValue = "10000",
-            description = "Most updates, reads and watches, of each, that wait; more are refused. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Maximum number of pending updates, of pending reads and of pending watches. Further requests"
+                    + " are rejected. Default: ${DEFAULT-VALUE}.")
     private int waiting;
 
     @Option(
             names = "--changes",
             defaultValue = "10000",
-            description = "Changes that are remembered for watches. Default: ${DEFAULT-VALUE}.")
+            description = "Number of recent changes that are kept for watches. Default: ${DEFAULT-VALUE}.")
     private int changes;
 
     @Option(
             names = "--snapshot-entries",
             defaultValue = "30000",
-            description =
-                    "Entries of the log between two snapshots, and by its id up to a fifth more, so that not all nodes take"
-                            + " theirs at once; half as many are kept behind one for nodes that lag. Default: ${DEFAULT-VALUE}.")
+            description = "Number of log entries between snapshots. Each node adds up to 20 percent, depending on its "
+                    + "ID, so that nodes take snapshots at different times. Half this number of entries is kept "
+                    + "after a snapshot for lagging followers. Default: ${DEFAULT-VALUE}.")
     private int snapshotEntries;
 
     @Option(
             names = "--snapshot-mib",
             defaultValue = "64",
-            description = "Mebibytes of the log between two snapshots, if these come before so many entries. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Log growth in MiB that triggers a snapshot before --snapshot-entries is reached. Default: "
+                    + "${DEFAULT-VALUE}.")
     private int snapshotMib;
 
     @Option(
             names = "--tick-millis",
             defaultValue = "100",
-            description = "Between two heartbeats of a leader; the others elect another one after 10 to 19. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Heartbeat interval in milliseconds. A follower starts an election after 10 to 19 intervals "
+                    + "without a heartbeat. Default: ${DEFAULT-VALUE}.")
     private int tickMillis;
 
     @Option(
             names = "--config",
-            description = "A file with settings, one 'name = value' a line, named like these options.")
+            description = "Configuration file with one 'name = value' per line. The names are those of these options.")
     private @Nullable Path configFile;
 
-    @Option(names = "--print-config", description = "Print all settings as they would be, and end.")
+    @Option(names = "--print-config", description = "Print the effective settings and exit.")
     private boolean printConfig;
 
     @Mixin
@@ -145,7 +149,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(names = "--stop-at-eof", hidden = true, description = "Stop when standard input ends.")
     private boolean stopAtEof;
 
-    @Option(names = "--clock", hidden = true, description = "A file that makes the clock of this node go wrong.")
+    @Option(names = "--clock", hidden = true, description = "Control file that makes this node's clock drift or skip.")
     private @Nullable Path clock;
 
     @Spec
@@ -154,7 +158,7 @@ public final class NodeCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;
 
-    /** Why it ends: a failure, or null if it was told to. */
+    /** Completes with the reason for a failure, or with null if the node was asked to stop. */
     private final CompletableFuture<@Nullable String> end = new CompletableFuture<>();
 
     public NodeCommand() {
@@ -165,7 +169,7 @@ public final class NodeCommand implements Callable<Integer> {
         this.environment = environment;
     }
 
-    /** @param args the flags alone: for a process that is nothing but a node */
+    /** Runs a node. The arguments are its flags, without the command name. */
     public static void main(String[] args) {
         System.exit(new CommandLine(new NodeCommand()).execute(args));
     }
@@ -204,7 +208,7 @@ public final class NodeCommand implements Callable<Integer> {
         List<Address> addresses = cluster.stream().map(Address::parse).toList();
         if (listen == null && (id < 1 || id > addresses.size())) {
             throw new IllegalArgumentException(
-                    "--id " + id + " is no place in --cluster, which has " + addresses.size() + " addresses");
+                    "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
         }
         Address own = listen == null ? addresses.get(id - 1) : Address.parse(listen);
         return new KvNodeConfig(
@@ -261,7 +265,7 @@ public final class NodeCommand implements Callable<Integer> {
             if (isGraceful) {
                 node.shutdown();
             }
-            node.close(); // or waits until it is, if somebody closes it now
+            node.close(); // Waits if another thread is already closing the node.
         } catch (IOException e) {
             warn("stopping: " + e.getMessage());
         }

@@ -140,7 +140,7 @@ record PlantedBug(
                 return kind;
             }
         }
-        throw new UsageException(file + ": a kind is bug, benign, leak or harness, not '" + word + "'");
+        throw new UsageException(file + ": the kind must be bug, benign, leak or harness, not '" + word + "'");
     }
 
     private static Scenario scenario(Path file, String text) {
@@ -181,7 +181,7 @@ record PlantedBug(
             Matcher source = SOURCE.matcher(changed.group(1));
             if (!source.matches()) {
                 throw new UsageException(
-                        file + ": changes MODULE/src/main/java/….java, and nothing like '" + changed.group(1) + "'");
+                        file + ": a patch may change only MODULE/src/main/java/….java, not '" + changed.group(1) + "'");
             }
             modules.add(source.group(1));
         }

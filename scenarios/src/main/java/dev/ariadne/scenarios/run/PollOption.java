@@ -14,17 +14,16 @@ final class PollOption {
 
     @Option(
             names = "--poll-micros",
-            description =
-                    "How long threads look for more work before they sleep, while requests come that close together:"
-                            + " less latency, for up to three busy processors. Default: " + USUAL_MICROS
-                            + "; 0 with one processor, or with only some of the machine's, as under a quota.")
+            description = "Time in microseconds that threads busy-poll for more work before they sleep, while requests "
+                    + "arrive at least that often. Polling lowers latency, but keeps up to three processors busy. "
+                    + "Default: " + USUAL_MICROS + ", or 0 if the process has only one processor or a CPU quota.")
     private @Nullable Integer micros;
 
-    /** @throws UsageException if it makes no sense */
+    /** @throws UsageException if the value is out of range */
     long nanos() {
         int chosen = micros == null ? usualMicros(Runtime.getRuntime().availableProcessors(), statistics()) : micros;
         if (chosen < 0 || chosen > MICROS_MAX) {
-            throw new UsageException("--poll-micros is within 0 and " + MICROS_MAX + ", not " + chosen);
+            throw new UsageException("--poll-micros must be between 0 and " + MICROS_MAX + ", not " + chosen);
         }
         return chosen * 1_000L;
     }

@@ -50,7 +50,7 @@ final class Proofs {
             }
         });
         FuzzCommand.require(
-                exit == 0 && !oracles.isEmpty(), "the run of " + plan + " broke down, with exit code " + exit);
+                exit == 0 && !oracles.isEmpty(), "the run of " + plan + " ended unexpectedly, with exit code " + exit);
         return oracles;
     }
 

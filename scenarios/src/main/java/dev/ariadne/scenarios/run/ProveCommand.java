@@ -16,35 +16,34 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Proves that seeds repeat themselves, or shows where they do not. */
+/** Checks that seeds are deterministic, and shows where two runs diverge. */
 @Command(
         name = "prove",
         description = {
-            "Proves that seeds repeat themselves, or shows where they do not.",
+            "Checks that seeds are deterministic, and shows where two runs diverge.",
             "",
-            "Runs all seeds, and then again in this JVM, in the opposite order one at a time, in a fresh JVM in which"
-                    + " all",
-            "identity hashes are alike, and on another JDK if there is one. Compares the hashes of all that happened."
-                    + " A",
-            "difference is followed to the first record in which two runs differ.",
+            "Runs all seeds and compares their trace hashes with those of further runs: again in this "
+                    + "JVM, in reverse order on one thread, in a fresh JVM in which all identity hash codes are "
+                    + "equal, and on the JDK given with --jvm. If hashes differ, the command prints the first trace"
+                    + " record that differs.",
             "",
-            "Exit codes: 0 all are the same, 1 some differ, 2 wrong usage.",
+            "Exit codes: 0 all runs match, 1 some differ, 2 usage error.",
             ""
         })
 final class ProveCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
-    @Parameters(index = "0", arity = "0..1", defaultValue = "swarm", description = "Which scenario (default: swarm).")
+    @Parameters(index = "0", arity = "0..1", defaultValue = "swarm", description = "Scenario to run (default: swarm).")
     private String scenario = "swarm";
 
-    @Option(names = "--seeds", defaultValue = "1000", description = "How many seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", defaultValue = "1000", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--from", defaultValue = "1", description = "The first seed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(names = "--jobs", description = "How many at a time (default: one a processor).")
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(names = "--jvm", paramLabel = "HOME", description = "Also compare with the JDK in this directory.")
@@ -58,8 +57,8 @@ final class ProveCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PlanSource chosen = choice.find(scenario);
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        FuzzCommand.require(threads > 0, "--jobs is at least 1, not " + threads);
-        FuzzCommand.require(seeds > 0, "--seeds is at least 1, not " + seeds);
+        FuzzCommand.require(threads > 0, "--jobs must be at least 1, not " + threads);
+        FuzzCommand.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         PrintWriter out = spec.commandLine().getOut();
         ProgressLine progress = new ProgressLine(
                 seeds * (jvm == null ? 4 : 5), spec.commandLine().getErr());

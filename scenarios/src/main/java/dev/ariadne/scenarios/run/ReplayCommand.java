@@ -32,82 +32,88 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs one seed or saved plan again, with its story. */
+/** Replays one seed or a saved plan, and prints its main events. */
 @Command(
         name = "replay",
         description = {
-            "Runs one seed again, exactly as before, with its story.",
+            "Replays one seed or a saved plan, and prints its main events.",
             "",
-            "Tells faults, elections, crashes and what led to a violation. The last line is the hash of everything",
-            "that happened.",
+            "Prints faults, elections, crashes and the events that led to a violation. The last line is "
+                    + "the hash of the whole trace, which is the same in every replay.",
             ""
         })
 final class ReplayCommand implements Callable<Integer> {
-    /** Records worth a line on the screen; all others are for the file. */
+    /** The kinds of trace records that are printed. The trace file gets all kinds. */
     private static final List<String> TOLD = List.of("nemesis", "crash", "halt", "fail", "boot-fail", "role", "heal");
 
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
-    @Parameters(index = "0", arity = "0..1", description = "Which scenario; not needed with --plan.")
+    @Parameters(index = "0", arity = "0..1", description = "Scenario of the seed. Omit it with --plan.")
     private @Nullable String scenario;
 
-    @Option(names = "--seed", description = "Which seed; not needed with --plan.")
+    @Option(names = "--seed", description = "Seed to replay. Omit it with --plan.")
     private @Nullable Long seed;
 
-    @Option(names = "--plan", description = "Run the plan in this file instead.")
+    @Option(names = "--plan", description = "Run the plan in this file instead of a seed.")
     private @Nullable Path plan;
 
-    @Option(names = "--shrink", description = "Leave out first what the failure does not need. Takes many runs.")
+    @Option(
+            names = "--shrink",
+            description =
+                    "First remove the faults and operations that the failure does not need. This takes many runs.")
     private boolean shrink;
 
     @Option(
             names = "--shrink-seconds",
             defaultValue = "600",
-            description = "For how long at most (default: ${DEFAULT-VALUE}).")
+            description = "Time limit for --shrink (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
-    @Option(names = "--save-plan", description = "Write the plan to this file, to be read, edited and run with --plan.")
+    @Option(names = "--save-plan", description = "Write the plan to this file. You can edit it and run it with --plan.")
     private @Nullable Path savePlan;
 
-    @Option(names = "--trace", description = "Write everything that happens to this file.")
+    @Option(names = "--trace", description = "Write the full trace to this file.")
     private @Nullable Path trace;
 
-    @Option(names = "--history", description = "Write what the clients saw to this file, as 'check' reads it.")
+    @Option(
+            names = "--history",
+            description = "Write the clients' history to this file, in the format that 'check' reads.")
     private @Nullable Path history;
 
-    @Option(names = "--html", description = "Draw the run as a page in this file, which needs nothing else.")
+    @Option(names = "--html", description = "Render the run as a self-contained HTML page in this file.")
     private @Nullable Path html;
 
     @Option(
             names = "--without",
             paramLabel = "N",
-            description = "Draw the run without its N-th fault beside it, with the first difference.")
+            description = "With --html: also show the run without its N-th fault, and the first difference.")
     private @Nullable Integer without;
 
     @Option(
             names = "--beside",
             paramLabel = "PLAN",
-            description = "Draw the run of this plan beside it, or of this seed of the same scenario.")
+            description = "With --html: also show the run of this plan file, or of this seed of the same scenario.")
     private @Nullable String beside;
 
     @Option(
             names = "--stop-at",
             paramLabel = "N|TEXT",
-            description = {
-                "Halt for a debugger at the event of this number, or at the first that says this text.",
-                "Then attach 'jdb -attach 127.0.0.1:5005', or an IDE; N-1 is one event earlier."
-            })
+            description = "Suspend for a debugger at event number N, or at the first event that contains TEXT. Then "
+                    + "attach an IDE or 'jdb -attach 127.0.0.1:5005'. To step back one event, run again with N-1.")
     private @Nullable String stopAt;
 
-    @Option(names = "--debug-port", defaultValue = "5005", description = "Where (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--debug-port",
+            defaultValue = "5005",
+            description = "Port for the debugger (default: ${DEFAULT-VALUE}).")
     private int debugPort;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private CommandSpec spec;
 
-    /** What happened, for whoever has to understand a failure. */
+    /** The events of the run, from which a failure is explained. */
     private final Chronicle chronicle = new Chronicle();
 
     @Override
@@ -158,7 +164,8 @@ final class ReplayCommand implements Callable<Integer> {
     private Plan choose() throws IOException {
         if (plan != null) {
             if (scenario != null || seed != null) {
-                throw new UsageException("--plan names the scenario and the seed itself");
+                throw new UsageException(
+                        "--plan cannot be combined with a scenario or --seed, because the plan contains both");
             }
             return ScenarioChoice.prepare(read(plan));
         }
@@ -168,11 +175,11 @@ final class ReplayCommand implements Callable<Integer> {
         return choice.find(scenario).plan(seed);
     }
 
-    /** What is left of a plan that still fails by the same oracle. */
+    /** Returns a smaller plan that violates the same oracle. */
     private Plan shrink(Plan whole) {
         Violation violation = Run.of(whole, new Trace()).violation();
         if (violation == null) {
-            throw new UsageException("nothing fails, so that there is nothing to leave out");
+            throw new UsageException("--shrink needs a run that fails, but this run passes");
         }
         return new Explainer(spec.commandLine().getOut(), spec.commandLine().getErr(), shrinkSeconds)
                 .shrink(whole, violation);
@@ -203,7 +210,7 @@ final class ReplayCommand implements Callable<Integer> {
             };
             return Run.of(chosen, new Trace(sink, chronicle));
         } catch (IllegalArgumentException e) {
-            throw new UsageException("the plan makes no sense: " + e.getMessage());
+            throw new UsageException("invalid plan: " + e.getMessage());
         }
     }
 

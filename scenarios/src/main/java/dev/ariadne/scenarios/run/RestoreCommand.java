@@ -17,24 +17,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Begins a new cluster with what is in a backup, or in the directory of a node that is left of another. */
+/** Creates the data directory for one node of a new cluster from a backup. */
 @Command(
         name = "restore",
         mixinStandardHelpOptions = true,
         description = {
-            "Formats the directory of one node of a new cluster that begins with a backup.",
-            "The directory of a stopped node will do as well: that is the way back when a majority is gone for good.",
+            "Creates the data directory for one node of a new cluster from a backup.",
             "",
-            "Do this once for each node, with the same FILE, --cluster and --name, and start the nodes with that",
-            "--cluster. New revisions and sessions are far ahead of all that were given before.",
+            "The source may also be the data directory of a stopped node. Use this to recover when a "
+                    + "majority of the nodes is permanently lost.",
+            "",
+            "Run the command once for each node, with the same FILE, --cluster and --name. Then start the"
+                    + " nodes with that --cluster. New revisions and session IDs start far above the old ones.",
             ""
         },
-        footer = {"", "Exit codes: 0 restored, 1 the backup is damaged or the directory cannot be used, 2 wrong usage."
-        })
+        footer = {"", "Exit codes: 0 restored, 1 corrupt backup or unusable directory, 2 usage error."})
 public final class RestoreCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
-            description = "What 'backup' has written, or the directory of a node; it is left as it is.")
+            description = "Backup file, or the data directory of a stopped node. It is not modified.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private Path file;
 
@@ -42,27 +43,34 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--cluster",
             required = true,
             split = ",",
-            description = "Where each node of the new cluster listens for the others, separated by commas.")
+            description = "Comma-separated peer addresses of all nodes of the new cluster.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private List<String> cluster;
 
-    @Option(names = "--id", required = true, description = "Which of them this node is, counting from 1.")
+    @Option(
+            names = "--id",
+            required = true,
+            description = "ID of this node: its position in --cluster, counting from 1.")
     private int id;
 
-    @Option(names = "--data", description = "Its directory, empty or absent. Default: ariadne-ID.")
+    @Option(
+            names = "--data",
+            description = "Data directory to create. It must be empty or missing. Default: ariadne-ID.")
     private @Nullable Path data;
 
     @Option(
             names = "--name",
             defaultValue = "",
-            description = "Any word, another one each time the same backup is restored for the same addresses.")
+            description = "Name that identifies this restore. Use a new name each time you restore the same backup to "
+                    + "the same addresses.")
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private String name;
 
     @Option(
             names = "--sessions",
             defaultValue = "10000",
-            description = "That of the node whose directory it is; a backup says it itself. Default: ${DEFAULT-VALUE}.")
+            description = "The --sessions setting of the source node, if FILE is a data directory. A backup contains "
+                    + "this value. Default: ${DEFAULT-VALUE}.")
     private int sessions;
 
     @Spec
@@ -79,7 +87,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         if (id < 1 || id > addresses.size()) {
             throw new UsageException(
-                    "--id " + id + " is no place in --cluster, which has " + addresses.size() + " addresses");
+                    "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
         }
         Path directory = data == null ? Path.of("ariadne-" + id) : data;
         try {

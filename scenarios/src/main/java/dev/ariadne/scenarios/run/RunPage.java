@@ -52,7 +52,8 @@ final class RunPage {
     void besideWithout(int fault) {
         List<TimedFault> fewer = new ArrayList<>(report.plan().faults());
         FuzzCommand.require(
-                fault >= 1 && fault <= fewer.size(), "--without is 1 to " + fewer.size() + ", not " + fault);
+                fault >= 1 && fault <= fewer.size(),
+                "--without must be between 1 and " + fewer.size() + ", not " + fault);
         TimedFault left = fewer.remove(fault - 1);
         draw(
                 "Without " + Sentences.fault(PlanText.write(left.fault())),

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What seeds are to be run of, where that may be another system than our own store. */
+/** Options that select a scenario, which tests either the key-value store or ZooKeeper. */
 final class ScenarioChoice {
     @Option(
             names = {"-h", "--help"},
@@ -24,36 +24,36 @@ final class ScenarioChoice {
             arity = "0..1",
             fallbackValue = Main.OWN_VERSION,
             paramLabel = "VERSION",
-            description = "Which ZooKeeper, for that scenario (default: " + ZooKeeper.USUAL_VERSION
-                    + "); alone, print Ariadne's version and exit.")
+            description = "ZooKeeper version for the scenario zookeeper (default: " + ZooKeeper.USUAL_VERSION
+                    + "). Without" + " a value, print Ariadne's version and exit.")
     private @Nullable String version;
 
     @Option(
             names = "--known",
             paramLabel = "TEXT",
-            description = "Go past violations that say this, for that scenario; may be given several times.")
+            description = "Ignore violations whose message contains TEXT (scenario zookeeper only). May be repeated.")
     private List<String> known = new ArrayList<>();
 
     /**
-     * The scenario of a name, with all that it needs at hand.
+     * Finds a scenario by name, and downloads its libraries if necessary.
      *
-     * @throws UsageException if there is none, or what it needs cannot be had
+     * @throws UsageException if the scenario is unknown or its libraries are unavailable
      */
     PlanSource find(String name) {
         if (!name.equals(ZooKeeper.NAME)) {
-            FuzzCommand.require(version == null, "--version is for " + ZooKeeper.NAME + " alone");
-            FuzzCommand.require(known.isEmpty(), "--known is for " + ZooKeeper.NAME + " alone");
+            FuzzCommand.require(version == null, "--version applies only to the scenario " + ZooKeeper.NAME);
+            FuzzCommand.require(known.isEmpty(), "--known applies only to the scenario " + ZooKeeper.NAME);
             return FuzzCommand.scenario(name);
         }
         return fetched(version == null ? ZooKeeper.USUAL_VERSION : version, known);
     }
 
-    /** A scenario that only lends its name to what was run elsewhere. */
+    /** Finds a scenario without downloading anything, for reports about runs that happened elsewhere. */
     static PlanSource named(String name) {
         return name.startsWith(ZooKeeper.NAME) ? new ZooKeeper(ZooKeeper.USUAL_VERSION) : FuzzCommand.scenario(name);
     }
 
-    /** Has all at hand that a plan needs, which may come from a file. */
+    /** Downloads the libraries that a saved plan needs. */
     static Plan prepare(Plan plan) {
         String needed = plan.knobs().get("version");
         if (plan.scenario().equals(ZooKeeper.NAME) && needed != null) {
@@ -72,7 +72,7 @@ final class ScenarioChoice {
         }
     }
 
-    /** How another process is told the same. */
+    /** Returns the arguments that select the same scenario in another process. */
     List<String> words(String name) {
         List<String> words = new ArrayList<>(List.of(name));
         if (version != null) {

@@ -6,54 +6,66 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags that say how a node is protected; {@code docs/security.md} goes through them. */
+/** Options for TLS and authentication, which {@code docs/security.md} explains. */
 final class SecurityOptions {
     @Option(
             names = "--peer-cert",
-            description = "Its certificate for other nodes, which names node-ID; PEM, as all of these.")
+            description = "Certificate that this node presents to its peers. It must name node-ID. All certificates and"
+                    + " keys are PEM files.")
     private @Nullable Path peerCert;
 
-    @Option(names = "--peer-key", description = "The key of --peer-cert: PKCS#8, without a password.")
+    @Option(names = "--peer-key", description = "Private key for --peer-cert, in unencrypted PKCS#8.")
     private @Nullable Path peerKey;
 
-    @Option(names = "--peer-ca", description = "Who signs the certificates of all nodes. Only these are talked to.")
+    @Option(
+            names = "--peer-ca",
+            description = "CA certificate that signs the peer certificates. The node rejects peers without such a "
+                    + "certificate.")
     private @Nullable Path peerCa;
 
     @Option(
             names = "--tls-cert",
-            description = "Its certificate for clients, which names its host; makes the API https.")
+            description =
+                    "Certificate that this node presents to clients. It must name the node's host. Enables HTTPS.")
     private @Nullable Path tlsCert;
 
-    @Option(names = "--tls-key", description = "The key of --tls-cert.")
+    @Option(names = "--tls-key", description = "Private key for --tls-cert.")
     private @Nullable Path tlsKey;
 
     @Option(
             names = "--tls-ca",
-            description =
-                    "Who signs --tls-cert of all nodes, which forward requests to each other. Default: whom Java believes.")
+            description = "CA certificate that signs the --tls-cert of every node. Nodes use it when they forward "
+                    + "requests to each other. Default: the JDK trust store.")
     private @Nullable Path tlsCa;
 
-    @Option(names = "--client-ca", description = "Who signs certificates of clients, which then need no token.")
+    @Option(
+            names = "--client-ca",
+            description = "CA certificate that signs client certificates. A client with such a certificate needs no "
+                    + "token.")
     private @Nullable Path clientCa;
 
-    @Option(names = "--token-file", description = "Tokens of clients, one in a line; without one nothing is answered.")
+    @Option(
+            names = "--token-file",
+            description = "File of client tokens, one per line. Unauthenticated requests are then rejected.")
     private @Nullable Path tokens;
 
     @Option(
             names = "--admin-token-file",
-            description = "Tokens for changes of the members and other administration. Default: those of --token-file.")
+            description = "File of tokens for membership changes and other administration. Default: the tokens of "
+                    + "--token-file.")
     private @Nullable Path adminTokens;
 
     @Option(
             names = "--insecure",
-            description = "Listen to more than this machine even where anybody could read, write or pass for a node.")
+            description = "Allow listening on a non-loopback address without authentication. Anyone who can connect may"
+                    + " then read, write or impersonate a node.")
     private boolean insecure;
 
     /**
-     * Reads what the flags name.
+     * Reads the certificates, keys and tokens.
      *
-     * @throws IllegalArgumentException if flags do not go together
-     * @throws IOException with one line, if a file is not what it should be
+     * @throws IllegalArgumentException if the options are inconsistent
+     * @throws IOException with a one-line message, if a file is unreadable or invalid
      */
     Security read() throws IOException {
         return Security.of(new Security.Files(

@@ -100,7 +100,7 @@ final class Settings {
         boolean isFlag = option.arity().max() == 0;
         if (isFlag && !found.value().equals("true") && !found.value().equals("false")) {
             throw new UsageException(
-                    found.origin() + ": '" + name(option) + "' is true or false, not '" + found.value() + "'");
+                    found.origin() + ": '" + name(option) + "' must be true or false, not '" + found.value() + "'");
         } else if (isFlag) {
             return Boolean.valueOf(found.value());
         }
@@ -134,7 +134,7 @@ final class Settings {
                 throw new UsageException(origin + ": '" + line + "' is not 'setting = value'");
             } else if (!known.contains(name)) {
                 throw new UsageException(
-                        origin + ": there is no setting '" + name + "', only " + String.join(", ", known));
+                        origin + ": unknown setting '" + name + "'; the settings are " + String.join(", ", known));
             } else if (settings.put(name, new Found(unquoted(line.substring(equals + 1)), origin)) != null) {
                 throw new UsageException(origin + ": '" + name + "' is set twice");
             }

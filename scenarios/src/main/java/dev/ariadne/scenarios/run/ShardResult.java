@@ -92,7 +92,7 @@ record ShardResult(
     static ShardResult read(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
         if (lines.isEmpty() || !lines.get(0).equals(HEAD)) {
-            throw new UsageException(file + ": not the result of a shard, which begins with '" + HEAD.replace('\t', ' ')
+            throw new UsageException(file + ": not a shard result, which must begin with '" + HEAD.replace('\t', ' ')
                     + "'; 'fuzz --shard I/N --results DIR' writes them");
         }
         try {

@@ -38,7 +38,7 @@ final class ShrinkProgress {
         shown = now;
         String line = String.format(
                 Locale.ROOT,
-                "cutting the plan of seed %d down: %d faults, %d operations left, %d of at most %d s",
+                "shrinking the plan of seed %d: %d faults, %d operations left, %d of at most %d s",
                 plan.seed(),
                 plan.faults().size(),
                 plan.operations().size(),

@@ -11,12 +11,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Looks into a snapshot. */
+/** Inspects a snapshot or a backup. Both have the same format. */
 @Command(
         name = "snapshot",
         mixinStandardHelpOptions = true,
-        description = {"Looks into a snapshot of a node, or a backup, which is the same.", ""},
-        footer = {"", "Exit codes: 0 it is intact, 1 it is damaged, 2 wrong usage, or there is no such file."})
+        description = {"Inspects a snapshot or a backup. Both have the same format.", ""},
+        footer = {"", "Exit codes: 0 intact, 1 corrupt, 2 usage error or missing file."})
 public final class SnapshotCommand implements Runnable {
     /** Longest part of a key or value that is shown. */
     private static final int SHOWN_MAX = 60;
@@ -30,7 +30,7 @@ public final class SnapshotCommand implements Runnable {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
-    @Command(name = "dump", description = "Verifies a file and prints what is in it.")
+    @Command(name = "dump", description = "Verifies a file and prints its keys and sessions.")
     int dump(@Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
         Backup backup;
         try {
@@ -48,7 +48,7 @@ public final class SnapshotCommand implements Runnable {
         out.println("keys " + state.map().size() + ", sessions "
                 + state.sessions().size() + " of at most " + state.sessions().max());
         state.map().forEach((key, stored) -> {
-            if (!out.checkError()) { // whoever read has seen enough
+            if (!out.checkError()) { // Stop once the reader has closed the pipe.
                 out.println("key " + shown(key.toString()) + "  revision " + stored.revision() + "  value "
                         + shown(stored.value().toString()) + "  ("
                         + stored.value().length() + " bytes)");

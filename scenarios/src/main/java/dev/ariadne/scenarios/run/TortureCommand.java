@@ -17,19 +17,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs a real cluster under faults and checks what its clients saw. */
+/** Runs a cluster of real processes under faults, and checks the history of its clients. */
 @Command(
         name = "torture",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a cluster of real processes under faults, and checks what clients saw.",
-            "Nodes on loopback are killed, paused, cut off, slowed down, replaced and left without room on their",
-            "disks. What clients saw must be linearizable, no acknowledged write lost, and the service back within two",
-            "election timeouts of a healthy quorum. Ctrl-C ends it with all that it started.",
+            "Runs a cluster of real processes under faults, and checks the history of its clients.",
+            "",
+            "The nodes run on loopback. They are killed, paused, isolated, slowed down and replaced, and "
+                    + "their disks fill up. The history must be linearizable, no acknowledged write may be lost, "
+                    + "and the service must recover within two election timeouts once a quorum is healthy. Ctrl-C "
+                    + "stops the run and all of its processes.",
             ""
         },
         footerHeading = "%nExit codes:%n",
-        footer = "  0 nothing found, 1 something found, 2 wrong usage or it cannot run here.")
+        footer = "  0 passed, 1 a check failed, 2 usage error or the cluster cannot run on this computer.")
 final class TortureCommand implements Callable<Integer> {
     /** Set by the launcher, since a JVM cannot tell before version 22. */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
@@ -37,33 +39,39 @@ final class TortureCommand implements Callable<Integer> {
     private static final long PROGRESS_NANOS = 200_000_000;
     private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})([smh])");
 
-    @Option(names = "--time", defaultValue = "1m", description = "For how long, such as 90s, 10m, 2h. Default: 1m.")
+    @Option(
+            names = "--time",
+            defaultValue = "1m",
+            description = "Duration of the run, such as 90s, 10m or 2h. Default: 1m.")
     private String time = "1m";
 
-    @Option(names = "--nodes", defaultValue = "3", description = "How many, 3 to 7. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--nodes",
+            defaultValue = "3",
+            description = "Number of nodes, from 3 to 7. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
-    @Option(names = "--seed", description = "What the schedule is drawn from. Default: any.")
+    @Option(names = "--seed", description = "Seed of the fault schedule. Default: random.")
     private @Nullable Long seed;
 
     @Option(
             names = "--out",
-            description = "Where to keep the history, the faults as a plan and, if something is found, all else."
-                    + " A new or empty directory. Default: torture-SEED.")
+            description = "New or empty directory for the history and the fault plan. After a failure it also keeps the"
+                    + " nodes' files. Default: torture-SEED.")
     private @Nullable Path out;
 
     @Option(
             names = "--only",
             split = ",",
-            description = "Only faults of these kinds: kill-leader, kill-minority, kill-all, pause-leader,"
-                    + " pause-minority, isolate-leader, partition, one-way, slow-links, full-disk, rolling-restart,"
-                    + " replace.")
+            description = "Inject only these kinds of fault: kill-leader, kill-minority, kill-all, pause-leader, "
+                    + "pause-minority, isolate-leader, partition, one-way, slow-links, wrong-clocks, skipped-clock,"
+                    + " full-disk, rolling-restart, replace.")
     private @Nullable List<String> only;
 
     @Option(
             names = "--plant",
-            description = "Cut the end off every log whenever all nodes are killed, as if disks had lied, to see how"
-                    + " that is found.")
+            description = "Truncate every log whenever all nodes are killed, as if the disks had ignored fsync. This "
+                    + "shows how the checks detect lost writes.")
     private boolean plant;
 
     @Spec
@@ -78,7 +86,7 @@ final class TortureCommand implements Callable<Integer> {
         long chosen = seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed;
         Path directory = out == null ? Path.of("torture-" + chosen) : out;
         if (nodes < 3 || nodes > 7) {
-            throw new UsageException("--nodes " + nodes + " is not within 3 to 7");
+            throw new UsageException("--nodes must be between 3 and 7, not " + nodes);
         }
         PrintWriter to = spec.commandLine().getOut();
         try {
@@ -117,7 +125,7 @@ final class TortureCommand implements Callable<Integer> {
     private static long nanos(String time) {
         Matcher form = TIME.matcher(time);
         if (!form.matches()) {
-            throw new UsageException("--time '" + time + "' is not like 90s, 10m or 2h");
+            throw new UsageException("--time must be a duration such as 90s, 10m or 2h, not '" + time + "'");
         }
         long number = Long.parseLong(form.group(1));
         return switch (form.group(2)) {
@@ -127,13 +135,13 @@ final class TortureCommand implements Callable<Integer> {
         };
     }
 
-    /** A line that stays. */
+    /** Prints a permanent line. */
     private synchronized void print(String line, PrintWriter to) {
         to.println(TERMINAL ? "\r\u001b[K" + line : line);
         to.flush();
     }
 
-    /** A line that the next one takes the place of; nothing where there is no terminal. */
+    /** Prints a line that the next line overwrites. Prints nothing without a terminal. */
     private synchronized void progress(String line, PrintWriter to) {
         long now = System.nanoTime();
         if (TERMINAL && now - shown > PROGRESS_NANOS) {

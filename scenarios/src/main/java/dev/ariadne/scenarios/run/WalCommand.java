@@ -22,15 +22,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Looks into the log of a node that is stopped. */
+/** Inspects the write-ahead log of a stopped node, without changing it. */
 @Command(
         name = "wal",
         mixinStandardHelpOptions = true,
-        description = {"Looks into the directory of a node that is stopped, and changes nothing there.", ""},
-        footer = {
-            "",
-            "Exit codes: 0 nothing is wrong, 1 something is damaged, 2 wrong usage, or the directory cannot be read."
-        })
+        description = {"Inspects the write-ahead log of a stopped node, without changing it.", ""},
+        footer = {"", "Exit codes: 0 intact, 1 corrupt, 2 usage error or unreadable directory."})
 public final class WalCommand implements Runnable {
     /** Longest part of a command that is shown. */
     private static final int SHOWN_MAX = 120;
@@ -45,12 +42,12 @@ public final class WalCommand implements Runnable {
     }
 
     @Command(name = "dump", description = "Prints every frame of the log: file, offset, hard state and entries.")
-    int dump(@Parameters(paramLabel = "DIR", description = "Of the node.") Path directory) {
+    int dump(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
         PrintWriter out = spec.commandLine().getOut();
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             LogFrames.walk(disk, found -> print(out, found));
             out.flush();
-            Recovered.inspect(disk); // which tells damage from the torn end that a power failure leaves
+            Recovered.inspect(disk); // Distinguishes corruption from a tail that was torn by a power failure.
             return CommandLine.ExitCode.OK;
         } catch (CorruptException e) {
             return complain(e, CommandLine.ExitCode.SOFTWARE);
@@ -61,8 +58,8 @@ public final class WalCommand implements Runnable {
 
     @Command(
             name = "verify",
-            description = "Reads log and snapshots as a node does when it starts, and names the first damage.")
-    int verify(@Parameters(paramLabel = "DIR", description = "Of the node.") Path directory) {
+            description = "Reads the log and snapshots as a starting node does, and reports the first corruption.")
+    int verify(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             Image image = Recovered.inspect(disk);
             int snapshots = 0;
@@ -77,7 +74,7 @@ public final class WalCommand implements Runnable {
                 spec.commandLine()
                         .getErr()
                         .println("ariadne: the last records of the log are missing: it ends at entry " + image.last()
-                                + ", and was committed to " + committed + " before");
+                                + ", but entries up to " + committed + " were committed");
                 return CommandLine.ExitCode.SOFTWARE;
             }
             PrintWriter out = spec.commandLine().getOut();

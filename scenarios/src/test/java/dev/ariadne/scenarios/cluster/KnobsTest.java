@@ -16,8 +16,9 @@ class KnobsTest {
 
     @Test
     void what_is_no_knob_or_out_of_range_is_refused_by_name() {
-        assertThatThrownBy(() -> fromText("nodez", "3")).hasMessageContaining("no knob 'nodez'");
-        assertThatThrownBy(() -> fromText("nodes", "8")).hasMessageContaining("knob nodes is from 1 to 7, not 8");
+        assertThatThrownBy(() -> fromText("nodez", "3")).hasMessageContaining("unknown knob 'nodez'");
+        assertThatThrownBy(() -> fromText("nodes", "8"))
+                .hasMessageContaining("knob nodes must be between 1 and 7, not 8");
         assertThatThrownBy(() -> fromText("nodes", "three")).hasMessageContaining("not 'three'");
     }
 

@@ -132,7 +132,7 @@ class DemoPageTest {
                 .doesNotContain("//cdn")
                 .doesNotContain("src=");
         assertThat(request("POST", "act", "pause 99").body()).contains("node 99 is no member");
-        assertThat(request("POST", "act", "explode").body()).contains("'explode' is none of");
+        assertThat(request("POST", "act", "explode").body()).contains("'explode' is not a command");
         assertThat(request("POST", "act", "kill 1", "Origin", "http://example.org")
                         .statusCode())
                 .isEqualTo(403);

@@ -38,8 +38,8 @@ class CampaignChunkTest {
 
     @Test
     void a_line_that_is_none_is_refused() {
-        assertThatThrownBy(() -> CampaignChunk.parse("swarm\t1")).hasMessage("a line has 8 fields, not 2");
+        assertThatThrownBy(() -> CampaignChunk.parse("swarm\t1")).hasMessage("a line must have 8 fields, not 2");
         assertThatThrownBy(() -> CampaignChunk.parse("swamp\t1\t2\t3\t4\t\t\t"))
-                .hasMessageStartingWith("there is no scenario 'swamp'");
+                .hasMessageStartingWith("unknown scenario 'swamp'");
     }
 }

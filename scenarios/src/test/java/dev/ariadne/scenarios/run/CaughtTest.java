@@ -93,7 +93,7 @@ class CaughtTest {
         assertThatThrownBy(() -> BugResults.of(folder, "1f15558"))
                 .isInstanceOf(UsageException.class)
                 .hasMessage(folder.resolve("1f15558.tsv")
-                        + ": 'late-sync\t17' is no result: '17' is neither '-' nor ORDINAL:ORACLE");
+                        + ": 'late-sync\t17' is not a valid result: '17' is neither '-' nor ORDINAL:ORACLE");
     }
 
     @Test

@@ -42,7 +42,7 @@ class MergeCommandTest {
 
         Files.writeString(again, Files.readString(file).replaceFirst("hash\t\\w+", "hash\t0"));
         assertThat(ariadne("merge", results.toString())).isEqualTo(2);
-        assertThat(out.toString()).contains("shard 1/2 ran twice, and not alike");
+        assertThat(out.toString()).contains("shard 1/2 ran twice with different results");
     }
 
     private void shard(int index) {

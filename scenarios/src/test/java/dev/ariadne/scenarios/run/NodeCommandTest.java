@@ -63,7 +63,7 @@ class NodeCommandTest {
     void flags_that_make_no_sense() {
         complains(USAGE, "'nonsense' is not an address", "--cluster", "nonsense");
         complains(USAGE, "port 99999 is not within", "--cluster", "127.0.0.1:99999");
-        complains(USAGE, "--id 4 is no place in --cluster, which has 1 addresses", "--id", "4");
+        complains(USAGE, "--id 4 is out of range: --cluster has 1 addresses", "--id", "4");
         complains(USAGE, "an address is twice", "--cluster", "127.0.0.1:1,127.0.0.1:1");
         complains(USAGE, "'nonsense' is not an address", "--listen", "nonsense");
         complains(USAGE, "node 1 at 127.0.0.1:1 is not among the first members", "--listen", "127.0.0.1:1");
@@ -179,18 +179,18 @@ class NodeCommandTest {
                 "ARIADNE_PORT: Invalid value for option '--port': 'high' is not an int",
                 "",
                 Map.of("ARIADNE_PORT", "high"));
-        says("ARIADNE_JOIN: 'join' is true or false, not 'yes'", "", Map.of("ARIADNE_JOIN", "yes"));
+        says("ARIADNE_JOIN: 'join' must be true or false, not 'yes'", "", Map.of("ARIADNE_JOIN", "yes"));
         says("FILE:2: Invalid value for option '--id': 'one' is not an int", "\nid = one", Map.of());
-        says("FILE:1: there is no setting 'prot', only cluster, id, port, ", "prot = 1", Map.of());
+        says("FILE:1: unknown setting 'prot'; the settings are cluster, id, port, ", "prot = 1", Map.of());
         says("FILE:1: 'port 1' is not 'setting = value'", "port 1", Map.of());
         says("FILE:2: 'port' is set twice", "port = 1\nport = 1", Map.of());
-        says("FILE:1: there is no setting 'config'", "config = x", Map.of());
+        says("FILE:1: unknown setting 'config'", "config = x", Map.of());
         says("waitingMax 0 is not positive", "waiting = 0", Map.of());
         says("snapshotEveryBytes 0 is not positive", "snapshot-mib = 0", Map.of());
         says("the bound on connections, 0, is not positive", "connections = 0", Map.of());
         says("the bound on operations under way, -1, is not positive", "operations = -1", Map.of());
         says("the bound on watches, 0, is not positive", "", Map.of("ARIADNE_WATCHES", "0"));
-        says("--body-kib is within 1 and 2097151, not 0", "body-kib = 0", Map.of());
+        says("--body-kib must be between 1 and 2097151, not 0", "body-kib = 0", Map.of());
         says("1048576 bytes of all bodies together are less than those of one, 2102272", "bodies-mib = 1", Map.of());
         complains(USAGE, "cannot read " + temporary + "/none: ", "--config", temporary + "/none");
     }

@@ -58,7 +58,7 @@ class PlantedBugTest {
 
         assertThat(change.kind()).isEqualTo(Kind.BENIGN);
         assertThat(change.expected()).isEmpty();
-        refuses("kind: bad\n" + HEAD + CHANGE, "a kind is bug, benign, leak or harness, not 'bad'");
+        refuses("kind: bad\n" + HEAD + CHANGE, "the kind must be bug, benign, leak or harness, not 'bad'");
     }
 
     @Test
@@ -78,7 +78,7 @@ class PlantedBugTest {
                 .isEqualTo(Scenario.LEASES);
         refuses(
                 "scenario: lease\n" + HEAD + CHANGE,
-                "there is no scenario 'lease', only "
+                "unknown scenario 'lease'; the scenarios are "
                         + "calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe, disk-and-crash, "
                         + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites");
     }
@@ -103,7 +103,7 @@ class PlantedBugTest {
         refuses(HEAD, "changes no file");
         refuses(
                 HEAD + CHANGE.replace("src/main", "src/test"),
-                "changes MODULE/src/main/java/….java, and nothing like"
+                "a patch may change only MODULE/src/main/java/….java, not"
                         + " 'raft/src/test/java/dev/ariadne/raft/storage/Wal.java'");
     }
 
@@ -160,7 +160,7 @@ class PlantedBugTest {
 
         assertThat(commandLine.execute("bugs", "--check", "nonsense")).isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(err.toString())
-                .startsWith("ariadne: there is no bug 'nonsense', only ")
+                .startsWith("ariadne: unknown bug 'nonsense'; the bugs are ")
                 .hasLineCount(1);
     }
 }

@@ -21,7 +21,7 @@ class PollOptionTest {
     void it_can_be_told_otherwise() {
         assertThat(nanos("0")).isZero();
         assertThat(nanos("200")).isEqualTo(200_000);
-        assertThatThrownBy(() -> nanos("-1")).hasMessage("--poll-micros is within 0 and 10000, not -1");
+        assertThatThrownBy(() -> nanos("-1")).hasMessage("--poll-micros must be between 0 and 10000, not -1");
         assertThatThrownBy(() -> nanos("10001")).isInstanceOf(UsageException.class);
     }
 

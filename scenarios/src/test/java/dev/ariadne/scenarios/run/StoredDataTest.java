@@ -151,7 +151,7 @@ class StoredDataTest {
         assertThat(err.toString()).contains(data + " is not empty: it holds ").hasLineCount(1);
         clear();
         assertThat(restore(temporary.resolve("fresh"), "2")).isEqualTo(USAGE);
-        assertThat(err.toString()).isEqualTo("ariadne: --id 2 is no place in --cluster, which has 1 addresses\n");
+        assertThat(err.toString()).isEqualTo("ariadne: --id 2 is out of range: --cluster has 1 addresses\n");
         clear();
         assertThat(restore(temporary.resolve("fresh"), "1")).isZero();
         assertThat(out.toString()).startsWith("node 1 is restored in ").contains(": keys 2, revision ");
@@ -179,7 +179,7 @@ class StoredDataTest {
         }
         assertThat(file).isRegularFile();
         assertThat(run("backup", "x", "--from", "https://127.0.0.1:1")).isEqualTo(USAGE);
-        assertThat(err.toString()).endsWith("--ca has to say who signs the certificates of the nodes\n");
+        assertThat(err.toString()).endsWith("needs --ca, the CA certificate of the nodes\n");
     }
 
     @Test

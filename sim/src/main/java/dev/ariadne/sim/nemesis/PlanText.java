@@ -61,7 +61,10 @@ public final class PlanText {
 
     /** Parses the text of a plan. */
     public static Plan read(String text) throws PlanFormatException {
-        return new Reader((text.startsWith("\uFEFF") ? text.substring(1) : text).lines().iterator()).read();
+        return new Reader((text.startsWith("\uFEFF") ? text.substring(1) : text)
+                        .lines()
+                        .iterator())
+                .read();
     }
 
     /** Reads a plan from a file, as {@link #read(InputStream)} does. */
@@ -148,7 +151,8 @@ public final class PlanText {
                 }
                 case "fault" -> {
                     String[] fault = split(rest, "fault TIME NAME FIELDS");
-                    TimedFault timed = new TimedFault(number("the time", fault[0]), FaultText.read(fault[1].replaceAll(SPACES, " ")));
+                    TimedFault timed = new TimedFault(
+                            number("the time", fault[0]), FaultText.read(fault[1].replaceAll(SPACES, " ")));
                     expectOrder(
                             faults.isEmpty() ? 0 : faults.get(faults.size() - 1).at(), timed.at());
                     faults.add(timed);

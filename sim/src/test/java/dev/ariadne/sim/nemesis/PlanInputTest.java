@@ -83,7 +83,8 @@ class PlanInputTest {
         InputStream tooLarge = new ByteArrayInputStream(new byte[5 << 20]);
         assertThatThrownBy(() -> PlanDecoder.decode(tooLarge, heap))
                 .isInstanceOf(PlanFormatException.class)
-                .hasMessage("the plan is larger than 4 MiB, the limit for a heap of 128 MiB; shorten it, or raise -Xmx");
+                .hasMessage(
+                        "the plan is larger than 4 MiB, the limit for a heap of 128 MiB; shorten it, or raise -Xmx");
         assertThat(tooLarge.available()).isPositive();
     }
 
