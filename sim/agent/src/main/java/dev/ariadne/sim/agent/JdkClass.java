@@ -65,6 +65,7 @@ final class JdkClass extends ClassVisitor {
         private final @Nullable Hook outsideIf;
         private final Label from = new Label();
         private final Label to = new Label();
+        private final ReleaseHandlers releases = new ReleaseHandlers(mv);
 
         Body(MethodVisitor next, boolean isStatic, String method, String descriptor) {
             super(next, JdkClass.this.rules, hierarchy, name, method + descriptor);
@@ -276,10 +277,35 @@ final class JdkClass extends ClassVisitor {
         }
 
         @Override
+        public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
+            super.visitTryCatchBlock(start, releases.endOf(start, end, handler, type), handler, type);
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            releases.beforeLabel(label);
+            super.visitLabel(label);
+        }
+
+        /** Releases the real monitor first, so that the call of the hook is outside the handler's own range. */
+        private void exitMonitorInHandler() {
+            super.visitInsn(Opcodes.DUP);
+            super.visitInsn(Opcodes.MONITOREXIT);
+            releases.endSelfCoveringRanges();
+            call(Rules.hook("MonitorHooks.leaveJdk"), "(Ljava/lang/Object;)V");
+        }
+
+        @Override
         public void visitInsn(int opcode) {
+            if (opcode == Opcodes.MONITOREXIT && !waitsOnMonitors && releases.isInHandler()) {
+                exitMonitorInHandler();
+                return;
+            }
             if (opcode == Opcodes.MONITORENTER) {
+                releases.entersMonitor();
                 monitor("enter");
             } else if (opcode == Opcodes.MONITOREXIT) {
+                releases.endSelfCoveringRanges();
                 monitor("leave");
             } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
                 filterResult();

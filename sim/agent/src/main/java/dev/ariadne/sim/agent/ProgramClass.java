@@ -257,15 +257,23 @@ final class ProgramClass extends ClassVisitor {
         }
         body.visitInsn(Opcodes.ACONST_NULL);
         body.visitLabel(to);
+        // Falling through into the handler would make HotSpot's client compiler reject every caller of the check.
+        reportEnd(body);
         body.visitLabel(failed);
         frame(body, Opcodes.F_SAME1, "java/lang/Throwable");
-        body.visitLdcInsn(Type.getObjectType(name));
-        body.visitInsn(Opcodes.SWAP);
-        hook(body, "MachineHooks.ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
+        reportEnd(body);
         body.visitLabel(done);
         frame(body, Opcodes.F_SAME);
         body.visitInsn(Opcodes.RETURN);
         end(body);
+    }
+
+    /** Passes the initializer's exception or null, which is on the stack, to the loader, and returns. */
+    private void reportEnd(MethodVisitor body) {
+        body.visitLdcInsn(Type.getObjectType(name));
+        body.visitInsn(Opcodes.SWAP);
+        hook(body, "MachineHooks.ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
+        body.visitInsn(Opcodes.RETURN);
     }
 
     private static void hook(MethodVisitor body, String method, String descriptor) {

@@ -38,6 +38,7 @@ final class ProgramMethod extends CallRewriter {
     private final boolean canLinkLate;
     private final Label from = new Label();
     private final Label to = new Label();
+    private final ReleaseHandlers releases = new ReleaseHandlers(mv);
 
     /**
      * Handlers that catch what ends a thread, with where they are entered now: beyond all code of the method, where nothing is caught, so that
@@ -144,8 +145,10 @@ final class ProgramMethod extends CallRewriter {
     @Override
     public void visitInsn(int opcode) {
         if (opcode == Opcodes.MONITORENTER) {
+            releases.entersMonitor();
             call(Rules.hook("MonitorHooks.enter"), OBJECT_TO_NOTHING);
         } else if (opcode == Opcodes.MONITOREXIT) {
+            releases.endSelfCoveringRanges();
             call(Rules.hook("MonitorHooks.leave"), OBJECT_TO_NOTHING);
         } else {
             if (isSynchronized && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
@@ -177,11 +180,15 @@ final class ProgramMethod extends CallRewriter {
     public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
         boolean catchesAll = type == null || type.equals("java/lang/Throwable") || type.equals("java/lang/Error");
         super.visitTryCatchBlock(
-                start, end, catchesAll ? entries.computeIfAbsent(handler, any -> new Label()) : handler, type);
+                start,
+                releases.endOf(start, end, handler, type),
+                catchesAll ? entries.computeIfAbsent(handler, any -> new Label()) : handler,
+                type);
     }
 
     @Override
     public void visitLabel(Label label) {
+        releases.beforeLabel(label);
         super.visitLabel(label);
         here.add(label);
         passed.add(label);

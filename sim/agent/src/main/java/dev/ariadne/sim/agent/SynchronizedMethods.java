@@ -74,11 +74,16 @@ final class SynchronizedMethods extends ClassVisitor {
 
         @Override
         public void visitMaxs(int stack, int locals) {
-            super.visitLabel(to);
+            Label released = new Label();
             super.visitTryCatchBlock(from, to, to, null);
+            if (!isLoaded) {
+                super.visitTryCatchBlock(to, released, to, null); // as javac does; see ReleaseHandlers
+            }
+            super.visitLabel(to);
             Object[] receiver = isStatic ? new Object[0] : new Object[] {owner};
             super.visitFrame(Opcodes.F_FULL, receiver.length, receiver, 1, new Object[] {"java/lang/Throwable"});
             monitor(Opcodes.MONITOREXIT);
+            super.visitLabel(released);
             super.visitInsn(Opcodes.ATHROW);
             super.visitMaxs(stack, locals);
         }
