@@ -2,6 +2,7 @@ package dev.ariadne.checker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** The states that share: as their like of the JDK, however they came about, and without a trace in those they came from. */
+@Sampled
 class PersistentTest {
     /** A key whose hash says little. */
     private record Clash(int number) {

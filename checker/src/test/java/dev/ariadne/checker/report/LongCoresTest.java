@@ -2,6 +2,7 @@ package dev.ariadne.checker.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
@@ -27,6 +28,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,7 @@ class LongCoresTest {
     /** Small ones, too, and by another way of asking: each question from the beginning, and with no end of steps. */
     @ParameterizedTest
     @MethodSource("decidedNames")
+    @Tag("live")
     void cores_of_ten_thousand_operations_are_small_and_minimal(String name) {
         History history = LongHistory.play(name, new Random(1), 10_000, 5);
         int cores = 0;
@@ -111,6 +114,7 @@ class LongCoresTest {
 
     /** Where a question begins makes no difference but in steps. */
     @Property(tries = 60, seed = "1510")
+    @Sampled
     void a_question_about_the_end_begins_near_it(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         Random random = new Random(seed);
         String name = List.of("register", "key-value", "mutex").get(random.nextInt(3));

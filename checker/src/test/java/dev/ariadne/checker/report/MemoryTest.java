@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A long history is read, judged and explained in as much memory for each operation as half a gigabyte has for a million of them. */
+@Tag("live")
 class MemoryTest {
     private static final int OPERATIONS = 200_000;
     private static final String HEAP = "-Xmx100m";

@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.JepsenWriter;
@@ -24,6 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 
+@Sampled
 class AgainstBruteForceTest {
     private static final long STEP_BUDGET = 100_000;
 

@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
@@ -23,6 +24,7 @@ import net.jqwik.api.statistics.Statistics;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+@Sampled
 class FastPathsTest {
     private static final Model<?> TEXT = Models.named("append-kv", null);
     private static final Limits LIMITS = Limits.steps(1_000).withOrder();

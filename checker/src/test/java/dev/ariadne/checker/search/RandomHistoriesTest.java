@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.model.Model;
@@ -20,6 +21,7 @@ import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Named;
 
 /** Engines, and each reduction of the frontier, against brute force and against each other. */
+@Sampled
 class RandomHistoriesTest {
     private static final Limits LIMITS = Limits.steps(1_000_000).withOrder();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("sampled")
 class DeterminismTest {
-    private static final int SEEDS = Boolean.getBoolean("tests.full") ? 6 : 2;
+    private static final int SEEDS = "false".equals(System.getProperty("tests.full")) ? 2 : 6;
 
     @Test
     @Tag("live")
