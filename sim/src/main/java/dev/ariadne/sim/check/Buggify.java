@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Decides for named points in code under test whether they now do something rare that is nevertheless allowed: send less than they
- * could, give up early, wait. In each run a point is live in a process with some chance, and a live point fires with another each time
- * it is asked, so that a run is rich in a few rare things rather than poor in all.
+ * Decides whether a named point in the code under test takes a rare but legal path, such as sending less data or giving up early. Each
+ * run enables a random subset of the points in each process, and an enabled (live) point fires at random. A run therefore exercises a few
+ * rare paths often.
  */
 public final class Buggify {
     private static final double LIVE = 0.25;
@@ -23,50 +23,50 @@ public final class Buggify {
 
     private final NameCounts fired = new NameCounts();
     private final Map<Site, Boolean> liveIn = new LinkedHashMap<>();
-    private final Map<Asker, Draws> draws = new LinkedHashMap<>();
+    private final Map<Caller, Draws> draws = new LinkedHashMap<>();
 
-    /** Points are live with a chance of a quarter, and then fire with a chance of a quarter. */
+    /** Enables each point with probability 1/4, and fires an enabled point with probability 1/4. */
     public Buggify(long seed) {
         this(seed, LIVE, FIRING);
     }
 
     /**
-     * @param live chance that a point is live in a process
-     * @param firing chance that a live point fires when it is asked
+     * @param live the probability that a point is enabled in a process
+     * @param firing the probability that an enabled point fires at a call
      */
     public Buggify(long seed, double live, double firing) {
-        checkArgument(live >= 0 && live <= 1, "live must be from 0 to 1, is %s", live);
-        checkArgument(firing >= 0 && firing <= 1, "firing must be from 0 to 1, is %s", firing);
+        checkArgument(live >= 0 && live <= 1, "live must be from 0 to 1, but is %s", live);
+        checkArgument(firing >= 0 && firing <= 1, "firing must be from 0 to 1, but is %s", firing);
         this.seed = seed;
         this.live = live;
         this.firing = firing;
     }
 
-    /** One that knows which points are asked, and lets none fire. */
+    /** Returns an instance that records the points but never fires. */
     public static Buggify off() {
         return new Buggify(0, 0, 0);
     }
 
     /**
-     * Whether a point fires.
+     * Returns whether a point fires.
      *
-     * @param worker names who asks within the process; two that run beside each other do not take turns at one stream of draws
-     * @param begun when that began what it is at, in nanoseconds of the world; its code may really run later
+     * @param worker the caller within the process; concurrent workers have separate random streams
+     * @param begun the simulated time in nanoseconds at which the worker's job began, even if its code runs later
      */
     public boolean fires(String point, int process, int incarnation, String worker, long begun) {
         boolean fires = begun < stoppedAt
                 && isLive(point, process)
-                && drawsOf(new Asker(point, process, incarnation, worker)).chance(firing);
+                && drawsOf(new Caller(point, process, incarnation, worker)).chance(firing);
         fired.count(point, fires);
         return fires;
     }
 
-    /** Lets no point fire in what begins at a time or later, as for the end of a run that must see everything settle. */
+    /** Disables all points in jobs that begin at or after the given time, so that the system can settle at the end of a run. */
     public void stop(long at) {
         stoppedAt = Math.min(stoppedAt, at);
     }
 
-    /** How often each point fired, by name; zero for one that was asked and never did. */
+    /** Returns how often each point fired, which is zero for a point that was called but never fired. */
     public SortedMap<String, Long> fired() {
         return fired.byName();
     }
@@ -78,13 +78,13 @@ public final class Buggify {
                         site -> Draws.of(seed, "buggify.live." + point, process).chance(live));
     }
 
-    private Draws drawsOf(Asker asker) {
+    private Draws drawsOf(Caller caller) {
         return draws.computeIfAbsent(
-                asker,
+                caller,
                 a -> Draws.of(seed, "buggify.fires." + a.point() + "." + a.worker(), a.process(), a.incarnation()));
     }
 
     private record Site(String point, int process) {}
 
-    private record Asker(String point, int process, int incarnation, String worker) {}
+    private record Caller(String point, int process, int incarnation, String worker) {}
 }

@@ -8,37 +8,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements of one run. None of them throws or has any effect on the run: whoever runs it looks at {@link #violation} and stops.
+ * The checks of one run. A check never throws and does not affect the run; the caller polls {@link #violation} and stops the run.
  *
- * <p>A name stands for one statement wherever it is made. An {@code always} is reached when it is evaluated, a {@code sometimes} when
- * it holds.
+ * <p>All calls with the same name are one check. An {@code always} check is reached when it is evaluated, and a {@code sometimes} check
+ * when its condition is true.
  */
 public final class Checks {
     private final LongSupplier clock;
     private final NameCounts reached = new NameCounts();
 
-    /** Texts by which a violation is told to be one that is known. */
+    /** Texts that identify the violations to ignore. */
     private final List<String> known = new ArrayList<>();
 
-    /** How often each of them was met. */
+    /** The number of ignored violations for each text. */
     private final NameCounts met = new NameCounts();
 
     private @Nullable Violation violation;
     private @Nullable Throwable where;
 
-    /** @param clock nanoseconds of the world, as violations will show them */
+    /** @param clock supplies the simulated time of a violation, in nanoseconds */
     public Checks(LongSupplier clock) {
         this.clock = clock;
     }
 
-    /** Names statements that the run should reach, so that those it never comes by are known too. */
+    /** Declares checks in advance, so that a check is reported as not reached even if it is never called. */
     public void declare(String... names) {
         for (String name : names) {
             reached.count(name, false);
         }
     }
 
-    /** States what holds whenever this is called. The first statement that does not is the violation of the run. */
+    /** Checks a condition that must be true at every call. The first false condition is the violation of the run. */
     public void always(String name, boolean condition, Supplier<String> detail) {
         reached.count(name, true);
         if (!condition) {
@@ -46,23 +46,23 @@ public final class Checks {
         }
     }
 
-    /** States what holds in some run at some call. */
+    /** Records a condition that should be true at some call in some run. */
     public void sometimes(String name, boolean condition) {
         reached.count(name, condition);
     }
 
-    /** Takes what is violated from now on for no violation if its name or detail contains this text. */
+    /** Ignores later violations whose name or detail contains the given text. */
     public void passOver(String text) {
         known.add(text);
         met.count(text, false);
     }
 
-    /** How often violations that are passed over were met, by their text. */
+    /** Returns the number of ignored violations for each text given to {@link #passOver}. */
     public SortedMap<String, Long> passedOver() {
         return met.byName();
     }
 
-    /** Reports a violation that was found in some other way; without effect after the first. */
+    /** Reports a violation that the caller has found. Only the first violation of a run is kept. */
     public void violated(String name, String detail, Throwable cause) {
         for (String text : known) {
             if (name.contains(text) || detail.contains(text)) {
@@ -76,17 +76,17 @@ public final class Checks {
         }
     }
 
-    /** The first statement that did not hold; null if all did. */
+    /** Returns the first violation, or null if there is none. */
     public @Nullable Violation violation() {
         return violation;
     }
 
-    /** The stack at the violation, or what was thrown there; null if there is none. */
+    /** Returns the exception that caused the violation or has its stack, or null if there is no violation. */
     public @Nullable Throwable where() {
         return where;
     }
 
-    /** How often each name was reached, by name; zero for those that never were. */
+    /** Returns how often each check was reached, including the checks that were never reached. */
     public SortedMap<String, Long> reached() {
         return reached.byName();
     }

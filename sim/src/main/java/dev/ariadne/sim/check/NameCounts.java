@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How often each name was reached, zero included. Cheap to count in, for it is asked after every event of a run. */
+/** Counts how often each name was reached, including zero times. Counting must be cheap, because it can happen after every event. */
 final class NameCounts {
     private final Map<String, long[]> times = new LinkedHashMap<>();
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a batch of runs reached: in how many of them each name was reached. The order of the runs makes no difference. */
+/** Counts the runs of a batch that reached each name. The order of the runs does not matter. */
 public final class Reached {
     private final TreeMap<String, Long> runsByName = new TreeMap<>();
     private long runs;
@@ -23,17 +23,17 @@ public final class Reached {
         other.runsByName.forEach((name, count) -> runsByName.merge(name, count, Long::sum));
     }
 
-    /** How many runs there were. */
+    /** Returns the number of runs. */
     public long runs() {
         return runs;
     }
 
-    /** In how many runs each name was reached; zero for those known but never reached. */
+    /** Returns the number of runs that reached each name, which is zero for a known name that no run reached. */
     public SortedMap<String, Long> runsByName() {
         return Collections.unmodifiableSortedMap(runsByName);
     }
 
-    /** The names that no run reached, in order. */
+    /** Returns the names that no run reached, in alphabetical order. */
     public List<String> never() {
         return runsByName.entrySet().stream()
                 .filter(entry -> entry.getValue() == 0)

@@ -3,10 +3,10 @@ package dev.ariadne.sim.check;
 import java.util.Locale;
 
 /**
- * Something that must never happen, and did.
+ * A failed check.
  *
- * @param check name of the statement that does not hold
- * @param at nanoseconds of the world
+ * @param check the name of the check
+ * @param at the simulated time in nanoseconds
  */
 public record Violation(String check, long at, String detail) {
     @Override

@@ -1,10 +1,10 @@
 /**
- * What a run is asked to show: statements that must always hold, things that must sometimes happen, and places in code under test
- * that do something rare on purpose.
+ * Checks that must always hold, conditions that should sometimes hold, and buggify points, at which the code under test takes a rare
+ * path on purpose.
  *
- * <p>All of it counts what was reached, so that a batch of runs which never got somewhere is told apart from one that found nothing
- * there. The rule of buggify is FoundationDB's (Zhou et al., SIGMOD 2021, section 4); it differs in that each decision is a draw keyed
- * by point and process, so that another point leaves those that exist as they were.
+ * <p>All three count how often they were reached, which distinguishes a check that passed from one that never ran. Buggify follows
+ * FoundationDB (Zhou et al., SIGMOD 2021, section 4), except that each point and process has its own random stream. Adding a point therefore
+ * does not change the decisions of the other points.
  */
 @NullMarked
 package dev.ariadne.sim.check;

@@ -7,6 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Effect;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.Trace;
@@ -14,122 +15,227 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a simulation with many seeds, several at a time. Each run is alone in its world, so neither their order nor the number of
- * threads makes a difference; the first seed is played once more at the end to see that nothing else does.
+ * Runs a simulation with many seeds in parallel. Each run has its own world, and results are counted in the order of the seeds, so the report
+ * does not depend on the number of threads, even if the batch stops early.
  */
 public final class Batch {
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
-    /** What a run may take to end once it is given up. */
+    /** How many runs each thread may be ahead of the first unfinished one. A finished run stays in memory until it is counted. */
+    private static final int AHEAD_MAX = 16;
+
+    /** How long a hanging run may take to end after it is interrupted. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private final Simulation simulation;
+    private final LongFunction<Sim> play;
     private final long[] seeds;
-    private final Budget budget;
     private final Duration hang;
     private final Listener listener;
 
-    /** The trace of a single run, which is not repeated; null in an ordinary batch. */
-    private @Nullable Trace single;
-
-    /** The next seed to be begun, by its place. */
+    /** The index of the next seed to start. */
     private final AtomicInteger next = new AtomicInteger();
 
+    private final Semaphore ahead = new Semaphore(0);
     private final FairClock clock = new FairClock();
-    private final BlockingQueue<Played> played = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Result> finished = new LinkedBlockingQueue<>();
+
+    /** Results that wait for those of earlier seeds, by index. */
+    private final Map<Integer, Result> waiting = new TreeMap<>();
 
     private final Reached checks = new Reached();
     private final Reached buggify = new Reached();
     private final Reached faults = new Reached();
     private final TreeMap<Integer, SeedFailure> failures = new TreeMap<>();
     private final long[] hashes;
-    private int ended;
+    private int counted;
+    private boolean isOver;
     private long events;
     private long nanos;
 
-    /** Hears how far a batch has come, several times a second. */
+    /** Receives the progress and the results of a batch, on the thread that started it. */
     @FunctionalInterface
     public interface Listener {
+        /** Receives the numbers of finished and of failed runs, several times a second. */
         void at(int ended, int failed);
 
-        /** Receives each run that has ended. Returns false if the run was skipped, so that its violation is not a failure. */
+        /** Receives each finished run, in the order of the seeds. Returns false if the run was skipped, so that its violation is not a failure. */
         default boolean ended(Sim run) {
             return true;
         }
+
+        /** Returns whether the batch should stop after the run that {@link #ended} has just received. */
+        default boolean hasEnough() {
+            return false;
+        }
     }
 
-    private Batch(Simulation simulation, long[] seeds, Budget budget, Duration hang, Listener listener) {
-        checkArgument(seeds.length > 0, "a batch needs a seed");
-        this.simulation = simulation;
+    private Batch(LongFunction<Sim> play, long[] seeds, Duration hang, Listener listener) {
+        checkArgument(seeds.length > 0, "a batch needs at least one seed");
+        this.play = play;
         this.seeds = seeds.clone();
-        this.budget = budget;
         this.hang = hang;
         this.listener = listener;
         hashes = new long[seeds.length];
     }
 
     /**
-     * Plays all seeds.
+     * Runs all seeds, and then the first seed again to check that it is deterministic.
      *
-     * @param threads how many runs at a time
-     * @param hang real time after which a run is given up, and with it those that were not begun yet, without what other programs had the
-     *     processors for; a thread of a machine that does not give way is named and ended, but one of the test itself cannot be stopped
+     * @param threads the number of concurrent runs
+     * @param hang the real time after which a run fails and ends the batch; time in which other programs had the processors does not count. A
+     *     spinning thread of a machine is named and ended, but a spinning test method cannot be stopped.
      */
     public static BatchReport run(Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang) {
         return run(simulation, seeds, budget, threads, hang, (ended, failed) -> {});
     }
 
-    /** As the other, and tells how far it has come. */
+    /** Like {@link #run(Simulation, long[], Budget, int, Duration)}, with a listener. */
     public static BatchReport run(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        checkArgument(threads > 0, "threads must be positive, is %s", threads);
-        return new Batch(simulation, seeds, budget, hang, listener).run(Math.min(threads, seeds.length));
+        Batch batch = new Batch(seed -> Sim.play(simulation, seed, budget, new Trace()), seeds, hang, listener);
+        batch.run(threads);
+        batch.repeatFirst();
+        return batch.report();
+    }
+
+    /** Runs each seed at most once, with a trace from which a {@link Fingerprint} can be taken. The caller checks determinism. */
+    public static BatchReport runEach(
+            Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
+        LongFunction<Sim> play = seed -> Sim.play(simulation, seed, budget, Trace.withCheckpoints(Fingerprint.EVERY));
+        return new Batch(play, seeds, hang, listener).run(threads);
     }
 
     /** Runs one seed once with the given trace, and ends the run if it hangs. */
     public static BatchReport runOnce(
             Simulation simulation, long seed, Budget budget, Trace trace, Duration hang, Listener listener) {
-        Batch batch = new Batch(simulation, new long[] {seed}, budget, hang, listener);
-        batch.single = trace;
-        return batch.run(1);
+        return new Batch(any -> Sim.play(simulation, seed, budget, trace), new long[] {seed}, hang, listener).run(1);
+    }
+
+    /** Runs a plan once with the given trace, and ends the run if it hangs. */
+    public static BatchReport runOnce(
+            Simulation simulation, Plan plan, Budget budget, Trace trace, Duration hang, Listener listener) {
+        long[] seed = {plan.seed()};
+        return new Batch(any -> Sim.play(simulation, plan, budget, trace), seed, hang, listener).run(1);
     }
 
     private BatchReport run(int threads) {
+        checkArgument(threads > 0, "threads must be positive, but is %s", threads);
         List<Worker> workers = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            Worker worker = new Worker();
-            workers.add(worker);
-            worker.start();
+        while (workers.size() < Math.min(threads, seeds.length)) {
+            workers.add(new Worker());
         }
+        ahead.release(workers.size() == 1 ? 1 : AHEAD_MAX * workers.size());
+        workers.forEach(Worker::start);
         try {
-            while (ended < seeds.length && !gaveUp(workers)) {
-                Played result = played.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            while (!isOver) {
+                Result result = finished.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (result != null) {
-                    add(result);
+                    waiting.putIfAbsent(result.index(), result);
                 }
-                clock.update();
-                listener.at(ended, failures.size());
+                abandonHanging(workers);
+                countWaiting();
+                listener.at(counted, failures.size());
             }
+            startNoMore(workers);
+            awaitSurplusRuns(workers);
         } catch (InterruptedException e) {
-            next.set(seeds.length);
+            startNoMore(workers);
             workers.forEach(Worker::interrupt);
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw new IllegalStateException("the batch was interrupted", e);
         } finally {
-            next.set(seeds.length); // whoever still runs begins no other
-        }
-        if (single == null && ended == seeds.length && !failures.containsKey(0)) {
-            playTwin();
+            startNoMore(workers);
         }
         return report();
+    }
+
+    private void startNoMore(List<Worker> workers) {
+        next.set(seeds.length);
+        ahead.release(workers.size());
+    }
+
+    /** Waits for runs whose results are not needed. An interrupt could close a jar file that later runs share. */
+    private void awaitSurplusRuns(List<Worker> workers) throws InterruptedException {
+        for (Worker worker : workers) {
+            while (worker.isAlive() && !worker.isAbandoned) {
+                worker.join(POLL_MILLIS);
+                abandonHanging(workers);
+            }
+        }
+    }
+
+    private void countWaiting() {
+        while (!isOver && waiting.containsKey(counted)) {
+            Result result = waiting.remove(counted++);
+            if (result instanceof Finished run) {
+                count(run.index(), run.sim());
+                isOver = counted == seeds.length || listener.hasEnough();
+            } else if (result instanceof Hung run) {
+                failures.put(run.index(), run.failure());
+                isOver = true;
+            }
+            if (!isOver) {
+                ahead.release();
+            }
+        }
+    }
+
+    private void count(int index, Sim sim) {
+        hashes[index] = sim.world().trace().hash();
+        events += sim.world().steps();
+        nanos += sim.world().now();
+        checks.add(sim.checks().reached());
+        buggify.add(sim.buggify().fired());
+        faults.add(Maps.transformValues(sim.nemesis().effects(), Effect::felt));
+        Violation violation = sim.violation();
+        Throwable where = sim.checks().where();
+        if (listener.ended(sim) && violation != null && where != null) {
+            failures.put(index, new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where));
+        }
+    }
+
+    private void abandonHanging(List<Worker> workers) {
+        clock.update();
+        for (Worker worker : workers) {
+            Task task = worker.task;
+            if (task != null && !worker.isAbandoned && clock.now() - task.begun() > hang.toNanos()) {
+                next.set(seeds.length);
+                Throwable where = worker.abandon();
+                String detail = "still running after " + hang.toSeconds() + " s of real time"
+                        + (where instanceof SpinningError ? ": " + where.getMessage() : "");
+                SeedFailure failure = new SeedFailure(seeds[task.index()], "", new Violation("Hang", 0, detail), where);
+                waiting.put(task.index(), new Hung(task.index(), failure));
+            }
+        }
+    }
+
+    private void repeatFirst() {
+        boolean hasHung = failures.values().stream().anyMatch(failure -> failure.hash().isEmpty());
+        if (hasHung || failures.containsKey(0)) {
+            return;
+        }
+        Trace again = play.apply(seeds[0]).world().trace();
+        if (again.hash() != hashes[0]) {
+            String detail = String.format(
+                    Locale.ROOT,
+                    "two runs of the same seed have the hashes %016x and %s, so the simulation is not deterministic",
+                    hashes[0],
+                    again.hashText());
+            failures.put(
+                    0,
+                    new SeedFailure(seeds[0], "", new Violation("Determinism", 0, detail), new AssertionError(detail)));
+        }
     }
 
     private BatchReport report() {
@@ -138,7 +244,7 @@ public final class Batch {
             hash = Mixer.fold(hash, one);
         }
         return new BatchReport(
-                ended,
+                counted,
                 List.copyOf(failures.values()),
                 checks,
                 buggify,
@@ -148,92 +254,53 @@ public final class Batch {
                 String.format(Locale.ROOT, "%016x", hash));
     }
 
-    private void add(Played result) {
-        ended++;
-        Sim sim = result.sim();
-        hashes[result.place()] = sim.world().trace().hash();
-        events += sim.world().steps();
-        nanos += sim.world().now();
-        checks.add(sim.checks().reached());
-        buggify.add(sim.buggify().fired());
-        faults.add(Maps.transformValues(sim.nemesis().effects(), Effect::felt));
-        Violation violation = sim.violation();
-        Throwable where = sim.checks().where();
-        if (listener.ended(sim) && violation != null && where != null) {
-            failures.put(
-                    result.place(),
-                    new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where));
-        }
+    private record Task(int index, long begun) {}
+
+    private sealed interface Result {
+        int index();
     }
 
-    /** Whether a run has hung. It becomes a failure of its seed. */
-    private boolean gaveUp(List<Worker> workers) {
-        boolean gaveUp = false;
-        for (Worker worker : workers) {
-            Task task = worker.task;
-            if (task != null && clock.now() - task.begun() > hang.toNanos()) {
-                next.set(seeds.length);
-                Throwable where = worker.giveUp();
-                String detail = "still running after " + hang.toSeconds() + " s of real time"
-                        + (where instanceof SpinningError ? ": " + where.getMessage() : "");
-                failures.put(
-                        task.place(),
-                        new SeedFailure(seeds[task.place()], "", new Violation("Hang", 0, detail), where));
-                ended++;
-                gaveUp = true;
-            }
-        }
-        return gaveUp;
-    }
+    private record Finished(int index, Sim sim) implements Result {}
 
-    private void playTwin() {
-        Sim twin = Sim.play(simulation, seeds[0], budget, new Trace());
-        if (twin.world().trace().hash() != hashes[0]) {
-            String detail = String.format(
-                    Locale.ROOT,
-                    "the same seed gave hash %016x and then %s: something other than the seed decides what happens",
-                    hashes[0],
-                    twin.world().trace().hashText());
-            failures.put(
-                    0,
-                    new SeedFailure(seeds[0], "", new Violation("Determinism", 0, detail), new AssertionError(detail)));
-        }
-    }
-
-    private record Task(int place, long begun) {}
-
-    private record Played(int place, Sim sim) {}
+    private record Hung(int index, SeedFailure failure) implements Result {}
 
     private final class Worker extends Thread {
-        /** What it plays; null between two runs. */
+        /** The current run; null between two runs. */
         private volatile @Nullable Task task;
 
-        /** What went wrong in the run before, if anything. */
-        private volatile @Nullable Throwable found;
+        /** The exception with which the previous run failed, if it failed. */
+        private volatile @Nullable Throwable thrown;
+
+        private boolean isAbandoned;
 
         Worker() {
             super("sim");
             setDaemon(true);
         }
 
-        /** Ends a run that has hung, if it lets itself be ended. Returns where it was. */
-        Throwable giveUp() {
-            AssertionError where = new AssertionError("where it was");
+        /** Tries to end a hanging run. Returns an exception with the stack at which the run hung. */
+        Throwable abandon() {
+            isAbandoned = true;
+            AssertionError where = new AssertionError("the run hung here");
             where.setStackTrace(getStackTrace());
             interrupt();
             Uninterruptibles.joinUninterruptibly(this, GRACE);
-            Throwable spinning = found;
+            Throwable spinning = thrown;
             return spinning instanceof SpinningError ? spinning : where;
         }
 
         @Override
         public void run() {
-            for (int place = next.getAndIncrement(); place < seeds.length; place = next.getAndIncrement()) {
-                task = new Task(place, clock.now());
-                Sim sim = Sim.play(simulation, seeds[place], budget, single == null ? new Trace() : single);
-                found = sim.checks().where();
-                task = null;
-                played.add(new Played(place, sim));
+            while (next.get() < seeds.length) {
+                ahead.acquireUninterruptibly();
+                int index = next.getAndIncrement();
+                if (index < seeds.length) {
+                    task = new Task(index, clock.now());
+                    Sim sim = play.apply(seeds[index]);
+                    thrown = sim.checks().where();
+                    task = null;
+                    finished.add(new Finished(index, sim));
+                }
             }
         }
     }

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of a batch. Everything in it follows from the seeds and the code, unless a run hung.
+ * The result of a batch. It depends only on the seeds and the code, unless a run hung.
  *
- * @param seeds how many runs ended, or hung
- * @param failures in the order of the seeds as they were given
- * @param checks in how many runs each statement was reached
- * @param buggify in how many runs each point fired
- * @param faults in how many runs those of each kind changed something
- * @param events of all runs
- * @param nanos simulated, of all runs
- * @param hash over the hashes of all runs, in order
+ * @param seeds the number of runs that ended or hung
+ * @param failures the failed runs, in the order of the seeds
+ * @param checks the number of runs that reached each check
+ * @param buggify the number of runs in which each buggify point fired
+ * @param faults the number of runs in which each kind of fault had an effect
+ * @param events the number of events in all runs
+ * @param nanos the simulated time of all runs
+ * @param hash a hash of the runs' hashes, in order
  */
 public record BatchReport(
         long seeds,
@@ -29,7 +29,7 @@ public record BatchReport(
         failures = List.copyOf(failures);
     }
 
-    /** What no run reached, in words; empty if everything that is known was reached. */
+    /** Returns the known checks, buggify points and fault effects that no run reached. */
     public List<String> never() {
         List<String> never = new ArrayList<>(checks.never());
         buggify.never().forEach(point -> never.add("buggify " + point));
@@ -37,7 +37,7 @@ public record BatchReport(
         return never;
     }
 
-    /** Whether the batch exercised nothing, so that its finding nothing means nothing. */
+    /** Returns whether the batch had no events or reached none of its checks, so that passing proves nothing. */
     public boolean isVacuous() {
         boolean nothingChecked = !checks.runsByName().isEmpty()
                 && checks.never().size() == checks.runsByName().size();

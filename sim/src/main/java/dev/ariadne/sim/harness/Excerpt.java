@@ -1,42 +1,43 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A stretch of a run, line by line. */
+/** A range of a run's trace, with the stack that recorded each line. */
 public record Excerpt(Fingerprint whole, List<Line> lines) {
-    /** What has no say in what a program does. */
-    private static final List<String> UNDERNEATH = List.of("dev.ariadne.sim.thread.", "dev.ariadne.sim.hook.");
+    /** Packages whose frames can differ between two identical runs. */
+    private static final List<String> SCHEDULER = List.of("dev.ariadne.sim.thread.", "dev.ariadne.sim.hook.");
 
-    /** Deeper calls are left out: there may be a hundred thousand lines. */
+    /** Limits memory use, since an excerpt can have a hundred thousand lines. */
     private static final int CALLS_MAX = 32;
 
     /**
-     * A line of the story.
+     * A line of the trace.
      *
-     * @param record its number; that of the record before for a detail that is no record
-     * @param hash of the trace after it
-     * @param stack of who recorded it, innermost first
+     * @param record the record's number; for a detail, the number of the previous record
+     * @param hash the hash of the trace after this line
+     * @param stack the calls that recorded the line, innermost first
      */
     public record Line(long record, long hash, String text, List<String> stack) {}
 
     /**
-     * Which records are told.
+     * A range of records.
      *
-     * @param from the number of the first one
-     * @param to the number after the last one
-     * @param isDetailed whether details are told too, see {@link Trace#tellsDetails}
+     * @param from the number of the first record
+     * @param to the number after the last record
+     * @param isDetailed whether details are included; see {@link Trace#tellsDetails}
      */
     public record Stretch(long from, long to, boolean isDetailed) {}
 
-    /** Plays a run, and keeps what it tells of a stretch. */
+    /** Performs a run and keeps the given range of its trace. */
     public static Excerpt of(Stretch stretch, Function<Trace, Fingerprint> run) {
         List<Line> lines = new ArrayList<>();
-        Map<List<String>, List<String>> stacks = new LinkedHashMap<>(); // most are alike
+        Map<List<String>, List<String>> stacks = new LinkedHashMap<>(); // shares equal stacks
         Trace[] trace = new Trace[1];
         trace[0] = Trace.excerpt(Fingerprint.EVERY, Math.max(1, stretch.from), stretch.to, stretch.isDetailed, text -> {
             List<String> stack = stack(stretch.isDetailed);
@@ -46,21 +47,22 @@ public record Excerpt(Fingerprint whole, List<Line> lines) {
         return new Excerpt(run.apply(trace[0]), lines);
     }
 
-    /** Who records, from the trace's caller out to the event that the world runs, or to where a thread begins. */
+    /** Returns the current stack, from the trace's caller to the world's event loop or the start of the thread. */
     private static List<String> stack(boolean isDetailed) {
         return StackWalker.getInstance()
                 .walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                         .dropWhile(frame -> !frame.getClassName().equals(Trace.class.getName()))
                         .dropWhile(frame -> frame.getClassName().equals(Trace.class.getName()))
                         .takeWhile(frame -> !frame.getMethodName().equals("runUntil")
+                                && !frame.getClassName().equals(World.class.getName())
                                 && !frame.getClassName().equals(Excerpt.class.getName()))
-                        .filter(frame -> !isDetailed || UNDERNEATH.stream().noneMatch(frame.getClassName()::startsWith))
+                        .filter(frame -> !isDetailed || SCHEDULER.stream().noneMatch(frame.getClassName()::startsWith))
                         .limit(CALLS_MAX)
                         .map(StackTraceElement::toString)
                         .toList());
     }
 
-    /** How many lines this one and another one begin with in common. */
+    /** Returns the length of the common prefix of two excerpts. */
     int common(Excerpt other, boolean isDetailed) {
         int at = 0;
         while (at < Math.min(lines.size(), other.lines.size())
@@ -70,7 +72,7 @@ public record Excerpt(Fingerprint whole, List<Line> lines) {
         return at;
     }
 
-    /** The same thing may be recorded by other calls, as with another JDK; but what is only a detail is told by its calls. */
+    /** Only details are compared by their stacks, because another JDK can write the same record from other calls. */
     private static boolean isSame(Line left, Line right, boolean isDetailed) {
         return left.record == right.record
                 && left.hash == right.hash

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What two runs of a seed must have in common.
+ * A summary of a run, which is equal for two deterministic runs of one seed.
  *
- * @param hash of the whole trace and of what the oracles said
- * @param records in the trace
+ * @param hash the hash of the whole trace and the verdict
+ * @param records the number of records in the trace
  * @param checkpoints the hash of the trace after each multiple of {@link #EVERY} records
  */
 public record Fingerprint(long seed, long hash, long records, List<Long> checkpoints) {
-    /** So many records lie between two checkpoints: few enough to take the stack of each. */
+    /** The number of records between two checkpoints. It is small enough to capture a stack for each record. */
     public static final int EVERY = 1_024;
 
     public static Fingerprint of(long seed, Trace trace, String verdict) {
@@ -22,7 +22,7 @@ public record Fingerprint(long seed, long hash, long records, List<Long> checkpo
         return new Fingerprint(seed, trace.hash() ^ verdict.hashCode(), trace.records(), checkpoints);
     }
 
-    /** The number of the first record of the stretch between two checkpoints in which this run begins to differ from another. */
+    /** Returns the number of the first record after the last checkpoint that both runs share. */
     public long firstRecordOfDifference(Fingerprint other) {
         int equal = 0;
         while (equal < Math.min(checkpoints.size(), other.checkpoints.size())
@@ -32,7 +32,7 @@ public record Fingerprint(long seed, long hash, long records, List<Long> checkpo
         return (long) equal * EVERY + 1;
     }
 
-    /** As a line, for another process. */
+    /** Returns one line that {@link #parse} reads. */
     public String toText() {
         Stream<Long> numbers = Stream.concat(Stream.of(seed, hash, records), checkpoints.stream());
         return String.join(" ", numbers.map(HexFormat.of()::toHexDigits).toList());

@@ -13,21 +13,21 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 
-/** Runs plans on several threads: beside the one that is asked for, those that may be asked for next. */
+/** Runs the requested plan, and on other threads the plans that the shrinker is likely to request next. */
 public final class ParallelTrials implements Trials, AutoCloseable {
     private final Predicate<Plan> fails;
     private final int aheadMax;
     private final ExecutorService workers;
 
-    /** Runs that may be asked for next, begun or not. */
+    /** The speculative runs, whether or not they have started. */
     private Map<Plan, FutureTask<Boolean>> ahead = new LinkedHashMap<>();
 
     /**
-     * @param fails whether a plan fails, which takes a run to find out; asked by several threads at a time
-     * @param threads how many, the one that shrinks included
+     * @param fails runs a plan and returns whether it fails; several threads call it concurrently
+     * @param threads the number of threads, including the calling thread
      */
     public ParallelTrials(Predicate<Plan> fails, int threads) {
-        checkArgument(threads > 0, "threads must be positive, is %s", threads);
+        checkArgument(threads > 0, "threads must be positive, but is %s", threads);
         this.fails = fails;
         aheadMax = threads - 1;
         workers = Executors.newFixedThreadPool(Math.max(1, aheadMax), action -> {
@@ -50,7 +50,7 @@ public final class ParallelTrials implements Trials, AutoCloseable {
             }
         }
         before.values().forEach(unneeded -> unneeded.cancel(false));
-        asked.run(); // unless a worker has begun it
+        asked.run(); // unless a worker has started it
         return Boolean.TRUE.equals(Futures.getUnchecked(asked));
     }
 
@@ -58,7 +58,7 @@ public final class ParallelTrials implements Trials, AutoCloseable {
         return new FutureTask<>(() -> fails.test(plan));
     }
 
-    /** Begins no more runs. */
+    /** Cancels the speculative runs. */
     @Override
     public void close() {
         workers.shutdownNow();

@@ -3,9 +3,9 @@ package dev.ariadne.sim.harness;
 import dev.ariadne.sim.check.Violation;
 
 /**
- * A seed of a batch in which something went wrong.
+ * A failed seed of a batch.
  *
- * @param hash of the whole trace, as sixteen hexadecimal digits; empty where the run did not end
- * @param where the stack at the violation, or what was thrown there
+ * @param hash the hash of the trace as sixteen hexadecimal digits; empty if the run hung or is not deterministic
+ * @param where the exception that caused the violation, or one with the stack of the violation
  */
 public record SeedFailure(long seed, String hash, Violation violation, Throwable where) {}

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.world.Event;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,30 +10,30 @@ import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Events in a few words, for people who have not read the simulator. */
+/** Describes events, times and counts for readers who do not know the simulator. */
 public final class Sentences {
     private static final Pattern RECORD = Pattern.compile("(\\w+)\\[(.*)]");
 
-    /** Who sends to whom stands in front, and what is not so need not be said. */
-    private static final Pattern NEEDLESS =
+    /** Fields that add nothing: the sender and the receiver, which are shown separately, and false or null values. */
+    private static final Pattern REDUNDANT =
             Pattern.compile("(?:^|(?<=, ))(?:from=\\d+|to=\\d+|\\w+=false|\\w+=null)(?:, |$)");
 
-    private static final Pattern LIFE = Pattern.compile("^#\\d+ ");
-    private static final Pattern HOLDS = Pattern.compile("(\\w+)=true");
+    private static final Pattern INCARNATION = Pattern.compile("^#\\d+ ");
+    private static final Pattern IS_TRUE = Pattern.compile("(\\w+)=true");
     private static final Pattern UNCHANGED = Pattern.compile(" [a-z-]+=(?:0|0\\.0|false)(?= |$)");
 
-    /** Times in plans: those of latencies stand in brackets. */
+    /** Durations in the text of a fault, including the arguments of a latency distribution. */
     private static final Pattern NANOS =
             Pattern.compile("(?<=(?:for|down|gap|event|duplicate-after|by)=)\\d+|(?<=[(,])\\d{4,}");
 
     private final LongFunction<String> names;
 
-    /** @param names of processes and whoever else takes part, by their number */
+    /** @param names returns the name of a process or client, given its ID */
     public Sentences(LongFunction<String> names) {
         this.names = names;
     }
 
-    /** Who takes part in an event; empty if nobody in particular. */
+    /** Returns the process of an event, or the sender and receiver of a message; empty for a global event. */
     public String who(Event event) {
         if (event.isOfMessage()) {
             String to = names.apply(event.object());
@@ -40,7 +42,7 @@ public final class Sentences {
         return event.subject() == 0 ? "" : names.apply(event.subject());
     }
 
-    /** What happened. */
+    /** Returns a short description of an event. */
     public String what(Event event) {
         String text = brief(event.text());
         return switch (event.kind()) {
@@ -52,43 +54,64 @@ public final class Sentences {
             case "hold" -> "held back: " + text;
             case "reset" -> "lost by a reset: " + text;
             case "overflow" -> "dropped by a full link: " + text;
-            case "nobody" -> "nobody there for: " + text;
+            case "nobody" -> "receiver is down: " + text;
             case "crash" -> event.text().contains("POWER") ? "loses power" : "is killed";
             case "lost" -> "lost from " + event.text();
             case "start" ->
                 event.text().startsWith("#1 ")
                         ? "starts"
-                        : "starts again, life " + event.text().substring(1).strip();
-            case "boot" -> event.text().equals("done") ? "is up" : "does not come up";
+                        : "restarts, incarnation " + event.text().substring(1).strip();
+            case "boot" -> event.text().equals("done") ? "is up" : "fails to start";
             case "role", "note", "heal", "out", "err" -> text;
-            case "pause" -> "stands still";
-            case "resume" -> "goes on";
-            case "halt" -> "stops: " + LIFE.matcher(event.text()).replaceFirst("");
-            case "fail" -> "breaks down: " + LIFE.matcher(event.text()).replaceFirst("");
-            case "boot-fail" -> "does not start: " + LIFE.matcher(event.text()).replaceFirst("");
-            case "invoke" -> "asks: " + text;
-            case "outcome" -> "is told: " + text;
+            case "pause" -> "is paused";
+            case "resume" -> "resumes";
+            case "halt" -> "stops: " + INCARNATION.matcher(event.text()).replaceFirst("");
+            case "fail" -> "fails: " + INCARNATION.matcher(event.text()).replaceFirst("");
+            case "boot-fail" -> "fails to start: " + INCARNATION.matcher(event.text()).replaceFirst("");
+            case "invoke" -> "requests: " + text;
+            case "outcome" -> "receives: " + text;
             case "write" -> "writes " + event.text();
             case "sync" -> "syncs " + event.text();
             case "undone" -> "undone by the crash: " + event.text();
-            case "timer" -> "a timer rings";
+            case "timer" -> "a timer fires";
             case "violation" -> "BROKEN " + event.text().replaceFirst(":.*", "");
             default -> event.kind() + (text.isEmpty() ? "" : " " + text);
         };
     }
 
-    /** A fault as a plan has it, without what it leaves as it is, and with times that people read. */
+    /** Returns the plan text of a fault without its zero and false fields, and with units on its durations. */
     public static String fault(String text) {
         return NANOS.matcher(UNCHANGED.matcher(text).replaceAll(""))
-                .replaceAll(match -> duration(Long.parseLong(match.group())));
+                .replaceAll(match -> compact(Long.parseLong(match.group())));
     }
 
-    /** A time of the world. */
+    /** Formats a simulated time in milliseconds, without the unit. */
     public static String time(long nanos) {
         return String.format(Locale.ROOT, "%,d.%03d", nanos / 1_000_000, nanos / 1_000 % 1_000);
     }
 
-    private static String duration(long nanos) {
+    /** Formats a simulated time, such as "3.865 s". */
+    public static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%d.%03d s", nanos / 1_000_000_000, nanos / 1_000_000 % 1_000);
+    }
+
+    /** Formats a duration with three significant digits, such as "1.25 s" or "40 ms". */
+    public static String duration(long nanos) {
+        return nanos >= 1_000_000_000 ? decimal(nanos / 1e9) + " s" : decimal(nanos / 1e6) + " ms";
+    }
+
+    /** Returns a number followed by a noun in the singular or the regular plural. */
+    public static String count(long count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
+
+    static String decimal(double value) {
+        return value >= 100
+                ? Long.toString(Math.round(value))
+                : BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+    }
+
+    private static String compact(long nanos) {
         if (nanos < 1_000) {
             return nanos + "ns";
         }
@@ -100,18 +123,18 @@ public final class Sentences {
         return value == Math.rint(value) ? String.format(Locale.ROOT, "%.0f", value) : String.valueOf(value);
     }
 
-    /** A record as its name and what there is to say of it. */
+    /** Shortens the result of a record's {@code toString} to its name and its informative fields. */
     static String brief(String text) {
         Matcher record = RECORD.matcher(text);
         if (!record.matches()) {
             return text;
         }
-        String fields = NEEDLESS.matcher(record.group(2)).replaceAll("");
-        fields = HOLDS.matcher(fields).replaceAll("$1").replaceAll(", $", "");
+        String fields = REDUNDANT.matcher(record.group(2)).replaceAll("");
+        fields = IS_TRUE.matcher(fields).replaceAll("$1").replaceAll(", $", "");
         return (record.group(1) + " " + fields.replace(", ", " ")).strip();
     }
 
-    /** Text in lines of a width, broken between words where that is possible. */
+    /** Wraps text to the given width, between words if possible. */
     public static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         String rest = text;
