@@ -41,7 +41,7 @@ class JunitResultsTest {
     @Test
     void failed_assumption_skips_only_its_seed() throws IOException {
         assertThat(run("assumes_an_even_seed")).containsExactly("SUCCESSFUL 4 seeds: ");
-        assertThat(read("assumes_an_even_seed/report.txt")).contains("nothing found in 2 seeds", "seeds skipped: 2");
+        assertThat(read("assumes_an_even_seed/report.txt")).contains("2 seeds passed", "Skipped: 2 seeds");
     }
 
     @Test
@@ -50,8 +50,8 @@ class JunitResultsTest {
                 .satisfiesExactly(
                         first -> assertThat(first).isEqualTo("SUCCESSFUL simulated: "),
                         second -> assertThat(second)
-                                .startsWith("FAILED broken: with seed 1: ")
-                                .contains("planted", "story: "),
+                                .startsWith("FAILED broken: Assertion failed at JunitResultsTest.java:")
+                                .contains("(seed 1)", "planted", "Trace: "),
                         third -> assertThat(third).startsWith("ABORTED skipped"));
     }
 
@@ -87,7 +87,7 @@ class JunitResultsTest {
 
     @Test
     void failure_report_and_page_show_warnings() throws IOException {
-        assertThat(run("would_throw").get(1)).contains("warning: The code on app had not started");
+        assertThat(run("would_throw").get(0)).contains("warning: The code on app had not started");
         assertThat(read("would_throw/1.html")).contains("<p class=\"warning\">warning: The code on app");
     }
 

@@ -12,10 +12,10 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** What JUnit shows of an ordinary test that fails on a machine. */
+/** Checks the result that JUnit shows for an ordinary test that fails on a machine. */
 class OnMachineTest {
     @Test
-    void a_failure_names_the_seed_and_the_file_that_has_its_story() throws IOException {
+    void failure_names_the_seed_and_the_trace_file() throws IOException {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
@@ -26,10 +26,10 @@ class OnMachineTest {
         assertThat(listener.getSummary().getFailures())
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.getException())
-                        .hasMessageContaining("with seed 3: ")
+                        .hasMessageContaining("(seed 3, at 3000.0")
                         .hasMessageContaining("too late")
                         .hasMessageContaining(
-                                "story: sim/target/sim/OnMachineTest$Sample.fails_after_an_hour/3.trace"));
+                                "Trace:  sim/target/sim/OnMachineTest$Sample.fails_after_an_hour/3.trace"));
         assertThat(Files.readString(Path.of("target/sim/OnMachineTest$Sample.fails_after_an_hour/3.trace")))
                 .contains("an hour is over");
     }

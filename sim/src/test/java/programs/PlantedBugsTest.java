@@ -21,7 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Whether some seed finds what is wrong with a program, finds it again, and none finds anything without the bug. */
 class PlantedBugsTest {
-    private static final Pattern SEED = Pattern.compile("seed (\\d+): ");
+    private static final Pattern SEED = Pattern.compile("-Dsim.seed=(\\d+)");
     private static final Pattern HASH = Pattern.compile("hash [0-9a-f]{16}\n");
 
     @ParameterizedTest
@@ -37,13 +37,13 @@ class PlantedBugsTest {
     })
     void a_seed_finds_it_and_finds_it_again(String wrong, String right, String told) {
         List<String> found = run(wrong, Map.of());
-        assertThat(found).hasSizeGreaterThan(1);
-        String first = found.get(1);
+        assertThat(found).isNotEmpty();
+        String first = found.get(0);
         assertThat(first).contains(told);
         Matcher seed = SEED.matcher(found.get(0));
         assertThat(seed.find()).isTrue();
-        List<String> again = run(wrong, Map.of("sim.seed", seed.group(1)));
-        assertThat(again).singleElement().asString().isEqualTo(first);
+        List<String> again = run(wrong, Map.of("sim.seed", seed.group(1), "sim.shrink", "true"));
+        assertThat(again).singleElement().asString().isEqualTo(first.replaceFirst("\nSeeds: .*", ""));
         assertThat(HASH.matcher(first).find()).isTrue();
         assertThat(first).doesNotContain("not deterministic");
         assertThat(run(right, Map.of())).isEmpty();

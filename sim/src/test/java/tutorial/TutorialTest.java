@@ -26,7 +26,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** What docs/tutorial.md shows is what a reader gets. */
 class TutorialTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\n(.*?)```\n");
-    private static final Pattern VIOLATION = Pattern.compile("(?m)^seed (\\d+): (.*)$");
+    private static final Pattern VIOLATION = Pattern.compile("Check .* \\(seed (\\d+), .*\n.*");
     private static final String RIGHT = "ask(true, newest.version, newest.value);\n";
     private static final String WRONG = "done(newest); // it is only a read\n";
 
@@ -60,7 +60,7 @@ class TutorialTest {
         assertThat(tutorial)
                 .contains(violation.group())
                 .contains("-Dtest=RegisterTest#is_atomic -Dsim.seed=" + violation.group(1));
-        assertThat(run(test, Map.of("sim.seed", violation.group(1))).get(0)).startsWith(violation.group(2));
+        assertThat(run(test, Map.of("sim.seed", violation.group(1))).get(0)).startsWith(violation.group());
         String trace = text(Path.of("target/sim/RegisterTest.is_atomic", violation.group(1) + ".trace"));
         assertThat(blocks("text").get(1).lines().filter(line -> !line.equals("…")))
                 .hasSizeGreaterThan(5)

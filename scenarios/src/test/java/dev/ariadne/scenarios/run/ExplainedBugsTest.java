@@ -27,7 +27,7 @@ class ExplainedBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         vote-not-persisted     | DurablePromise  | FOLLOWER in term 3; syncs wal; RequestVote term=3; vote=null
-        lease-from-answer      | FreshRead       | stands still; LEADER in term 3; goes on
+        lease-from-answer      | FreshRead       | is paused; LEADER in term 3; resumes
         last-entry-forgotten   | AckStays        | acknowledged 2/8, recovers 1/7; AppendEntries; loses power
         learners-keep-leader   | CheckQuorum     | LEADER in term 2; FAULT partition; cut off: Heartbeat
         pre-vote-adopts-term   | PreVote         | takes over the term; PRE_CANDIDATE; campaign=PRE_ELECTION
@@ -92,8 +92,8 @@ class ExplainedBugsTest {
         }
         assertThat(said)
                 .contains("2 of 2 seeds failed", "DurablePromise, seed 1")
-                .containsOnlyOnce("How it came about") // both are of one kind
-                .contains("It takes no fault (of ", " and no operation (of ")
+                .containsOnlyOnce("Events that led to the failure") // both are of one kind
+                .contains("The failure needs no fault (of ", " and no operation (of ")
                 .contains("replay: ./ariadne replay --plan ", "swarm-1.plan --html failure.html", "--stop-at ");
     }
 
@@ -140,6 +140,6 @@ class ExplainedBugsTest {
     }
 
     private static List<String> events(List<String> screen) {
-        return screen.subList(screen.indexOf("How it came about, in milliseconds:") + 1, screen.size());
+        return screen.subList(screen.indexOf("Events that led to the failure (times in ms):") + 1, screen.size());
     }
 }

@@ -60,7 +60,7 @@ class ProofTest {
         assertThat(compare(twin, twin))
                 .contains("1 of 5 seeds DIFFER, first seed 3", "NOT deterministic")
                 .containsSubsequence(
-                        "seed 3: the last that both runs did",
+                        "seed 3: the last records that both runs share",
                         "2,499  0.002499 ms  step      1     does",
                         "then the first run",
                         "2,500  0.002500 ms  step      1     ",
@@ -104,7 +104,7 @@ class ProofTest {
         AtomicInteger runs = new AtomicInteger();
         LocalTwin twin = new LocalTwin((seed, trace) -> "verdict " + runs.incrementAndGet());
         assertThat(compare(twin, twin))
-                .contains("5 of 5 seeds DIFFER", "the same records, but the oracles say something else");
+                .contains("5 of 5 seeds DIFFER", "the records are the same, but the verdicts differ");
     }
 
     @Test

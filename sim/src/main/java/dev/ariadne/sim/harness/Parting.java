@@ -37,7 +37,7 @@ public final class Parting {
         }
         Line different = records.either();
         if (different == null) {
-            return List.of("seed " + seed + ": the same records, but the oracles say something else");
+            return List.of("seed " + seed + ": the records are the same, but the verdicts differ");
         }
         Parting parting = new Parting();
         parting.add("seed " + seed + ": the last records that both runs share", records);

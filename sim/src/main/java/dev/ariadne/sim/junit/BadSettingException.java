@@ -1,6 +1,6 @@
 package dev.ariadne.sim.junit;
 
-/** A setting of a test that makes no sense, in one line. It has no stack: the line says all. */
+/** Reports an invalid option or annotation in one line, without a stack trace. */
 final class BadSettingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,8 +2,9 @@ package dev.ariadne.sim.junit;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
-/** Who runs the tests, and how it is told to run one of them with a setting. */
+/** The tool that runs the tests, and its syntax for running one test with options. */
 enum BuildTool {
     MAVEN,
     GRADLE,
@@ -11,7 +12,7 @@ enum BuildTool {
 
     private static final String POM = "pom.xml";
 
-    /** The one that started this JVM, as far as the JVM can tell. */
+    /** Guesses which tool started this JVM. */
     static BuildTool current() {
         if (System.getProperty("org.gradle.test.worker") != null) {
             return GRADLE;
@@ -24,27 +25,29 @@ enum BuildTool {
     }
 
     /**
-     * The line that runs one test.
+     * Returns the command that runs one test.
      *
-     * @param type the class with its package
-     * @param shortType the class as Maven knows it
-     * @param setting such as {@code sim.seed}
+     * @param type the name of the class with its package
+     * @param shortType the name of the class without its package
+     * @param options values by the names of their system properties
      */
-    String line(String type, String shortType, String method, String setting, String value) {
+    String line(String type, String shortType, String method, Map<String, String> options) {
+        StringBuilder properties = new StringBuilder();
+        StringBuilder variables = new StringBuilder();
+        options.forEach((name, value) -> {
+            String property = "-D" + name + "=" + value;
+            properties.append(' ').append(this == IDE ? property : quoted(property));
+            variables.append(Options.variable(name)).append('=').append(quoted(value)).append(' ');
+        });
         return switch (this) {
-            case MAVEN -> {
-                String test = "-Dtest=" + shortType + "#" + method;
-                yield maven() + quoted(test) + " -D" + setting + "=" + value;
-            }
-            case GRADLE ->
-                TestProperties.variable(setting) + "=" + value + " " + gradle() + " --tests "
-                        + quoted(type + "." + method);
-            case IDE -> "run " + shortType + "." + method + " with the VM option -D" + setting + "=" + value;
+            case MAVEN -> maven() + quoted("-Dtest=" + shortType + "#" + method) + properties;
+            case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
+            case IDE -> "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
         };
     }
 
     private static String quoted(String word) {
-        return word.contains("$") ? "'" + word + "'" : word;
+        return word.matches("[\\w.,=#/:+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private static String maven() {
@@ -67,12 +70,12 @@ enum BuildTool {
         return command + (project.isEmpty() ? "test" : ":" + project + ":test");
     }
 
-    /** The folder of the module that is tested. */
+    /** Returns the folder of the module under test. */
     static Path module() {
         return Path.of(System.getProperty("basedir", "")).toAbsolutePath().normalize();
     }
 
-    /** The folder of the outermost project that the module is part of. */
+    /** Returns the folder of the outermost project that contains the module. */
     static Path top() {
         return top(POM);
     }

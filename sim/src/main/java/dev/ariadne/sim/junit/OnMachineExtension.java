@@ -15,7 +15,7 @@ final class OnMachineExtension extends Placeholder {
             invocation.proceed();
         } else {
             invocation.skip();
-            new OnMachinePlayer(context).play();
+            new OnMachineRunner(context).run();
         }
     }
 
@@ -35,6 +35,6 @@ final class OnMachineExtension extends Placeholder {
             return invocation.proceed();
         }
         invocation.skip();
-        return (T) new OnMachinePlayer(context).play();
+        return (T) new OnMachineRunner(context).run();
     }
 }

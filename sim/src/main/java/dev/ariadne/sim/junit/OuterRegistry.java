@@ -72,7 +72,7 @@ final class OuterRegistry {
     private static @Nullable Object reduce(Object extension) {
         Class<?> type = extension.getClass();
         if (extension instanceof Placeholder
-                || extension instanceof SeedResult
+                || extension instanceof TestEntry
                 || type.getName().equals("org.junit.jupiter.engine.extension.TimeoutExtension")) {
             return extension;
         }

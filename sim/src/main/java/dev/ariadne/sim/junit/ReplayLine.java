@@ -3,28 +3,37 @@ package dev.ariadne.sim.junit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The command that plays a seed of a test again. */
-final class ReplayLine {
-    private ReplayLine() {}
-
-    /** One line for a shell or an IDE, whichever runs the tests, and the commit it holds for if that is known. */
-    static String of(Class<?> testClass, Method method, long seed) {
-        return of(testClass, method, "sim.seed", Long.toString(seed));
+/**
+ * The command that runs a test again with some options.
+ *
+ * @param options values by the names of their system properties
+ */
+record ReplayLine(Class<?> testClass, String method, Map<String, String> options) {
+    static ReplayLine of(ExtensionContext context) {
+        return new ReplayLine(
+                context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), Map.of());
     }
 
-    /** As {@link #of(Class, Method, long)}, with another setting than the seed. */
-    static String of(Class<?> testClass, Method method, String setting, String value) {
-        String line =
-                BuildTool.current().line(testClass.getName(), nameOf(testClass), method.getName(), setting, value);
+    ReplayLine with(String option, String value) {
+        Map<String, String> more = new LinkedHashMap<>(options);
+        more.put(option, value);
+        return new ReplayLine(testClass, method, more);
+    }
+
+    /** Returns the command for the tool that runs the tests, followed by the current Git commit if there is one. */
+    String text() {
+        String line = BuildTool.current().line(testClass.getName(), nameOf(testClass), method, options);
         String commit = commit();
         return commit.isEmpty() ? line : line + "    # on commit " + commit;
     }
 
-    /** The class's name without its package, as Maven knows it. */
+    /** Returns the class's name without its package, as Maven expects it. */
     static String nameOf(Class<?> testClass) {
         return testClass
                 .getName()
@@ -32,17 +41,17 @@ final class ReplayLine {
                 .replaceFirst("^\\.", "");
     }
 
-    /** The folder of the module that is tested. */
+    /** Returns the folder of the module under test. */
     static Path module() {
         return BuildTool.module();
     }
 
-    /** The folder of the outermost project that the module is part of. */
+    /** Returns the folder of the outermost project that contains the module. */
     static Path top() {
         return BuildTool.top();
     }
 
-    /** The commit of the working directory, marked where it has been changed since; empty outside of a checkout. */
+    /** Returns the current commit, marked as dirty if there are changes, or an empty string outside a Git checkout. */
     private static String commit() {
         try {
             Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")

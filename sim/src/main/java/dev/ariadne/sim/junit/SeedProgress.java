@@ -3,14 +3,14 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.Batch;
 import java.util.Locale;
 
-/** Says every ten seconds how far the seeds of a test are; tests that take less say nothing. */
+/** Prints the progress of a batch every ten seconds. */
 final class SeedProgress implements Batch.Listener {
-    private static final long TELL_NANOS = 10_000_000_000L;
+    private static final long INTERVAL_NANOS = 10_000_000_000L;
 
     private final String test;
     private final int seeds;
     private final long begun = System.nanoTime();
-    private long told = begun;
+    private long printed = begun;
 
     SeedProgress(String test, int seeds) {
         this.test = test;
@@ -20,10 +20,10 @@ final class SeedProgress implements Batch.Listener {
     @Override
     public void at(int ended, int failed) {
         long now = System.nanoTime();
-        if (now - told < TELL_NANOS) {
+        if (now - printed < INTERVAL_NANOS) {
             return;
         }
-        told = now;
+        printed = now;
         double seconds = (now - begun) / 1e9;
         System.out.printf(
                 Locale.ROOT,

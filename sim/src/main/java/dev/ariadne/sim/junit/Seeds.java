@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** Seeds as people write them. */
+/** Parses seeds and ranges of seeds. */
 final class Seeds {
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18})(?:\\.\\.(-?\\d{1,18}))?");
     private static final int MAX = 10_000_000;
@@ -15,10 +15,10 @@ final class Seeds {
     private Seeds() {}
 
     /**
-     * Reads seeds and ranges of seeds with commas between.
+     * Parses comma-separated seeds and ranges.
      *
-     * @param where names the input if something is wrong with it
-     * @param max how many there may be
+     * @param where names the input in error messages
+     * @param max the maximum number of seeds
      */
     static List<Long> parse(String where, String text, int max) {
         LinkedHashSet<Long> seeds = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ final class Seeds {
             Matcher matcher = RANGE.matcher(part.strip());
             if (!matcher.matches()) {
                 throw new BadSettingException(
-                        where + ": '" + part.strip() + "' is no seed; write 17, or 17,23, or 10..20");
+                        where + ": '" + part.strip() + "' is not a seed; write 17, or 17,23, or 10..20");
             }
             long first = Long.parseLong(matcher.group(1));
             long last = matcher.group(2) == null ? first : Long.parseLong(matcher.group(2));
@@ -41,7 +41,7 @@ final class Seeds {
         return List.copyOf(seeds);
     }
 
-    /** Reads a number of seeds, to be counted from the first, or a range of them. */
+    /** Parses a range, or a number of seeds that begin at {@code from}. */
     static List<Long> parseMany(String where, String text, long from) {
         String stripped = text.strip();
         if (stripped.contains("..")) {
@@ -49,19 +49,19 @@ final class Seeds {
         }
         if (!stripped.matches("\\d{1,9}") || Long.parseLong(stripped) == 0) {
             throw new BadSettingException(
-                    where + ": '" + stripped + "' is no number of seeds; write 5000, or a range such as 501..1000");
+                    where + ": '" + stripped + "' is not a number of seeds; write 5000, or a range such as 501..1000");
         }
         return count(where, from, Long.parseLong(stripped));
     }
 
     static List<Long> count(String where, long from, long count) {
         if (count < 1 || count > MAX) {
-            throw new BadSettingException(where + ": from 1 to " + MAX + " seeds, not " + count);
+            throw new BadSettingException(where + ": the number of seeds must be from 1 to " + MAX + ", but is " + count);
         }
         return LongStream.range(from, Math.addExact(from, count)).boxed().toList();
     }
 
-    /** Reads one seed a line; what follows a {@code #}, and lines without a seed, do not count. */
+    /** Parses one seed per line, ignoring blank lines and comments that begin with {@code #}. */
     static List<Long> parseLines(String where, List<String> lines) {
         List<Long> seeds = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that plays many seeds. Its method takes a {@link dev.ariadne.sim.harness.Sim}, builds a system in it, lets it run and says
- * what must hold.
+ * Marks a test that runs with many seeds. The method takes a {@link dev.ariadne.sim.harness.Sim}, builds a system in it, runs the system
+ * under faults, and makes assertions.
  *
  * <pre>{@code
  * @SimTest(seeds = 500)
@@ -18,27 +18,32 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *     for (int node = 1; node <= 3; node++) {
  *         sim.start(node, new Store());
  *     }
- *     sim.faults(FaultLimits.upTo(5_000_000_000L).only(FaultKind.CRASH, FaultKind.PARTITION));
+ *     sim.faults(FaultLimits.upTo(Duration.ofSeconds(5)).only(FaultKind.CRASH, FaultKind.PARTITION));
  *     sim.runFor(Duration.ofSeconds(5));
  *     sim.heal();
- *     sim.always("agreement", sim.runUntil(this::allAgree, Duration.ofSeconds(5)), () -> "…");
+ *     assertTrue(sim.runUntil(this::allAgree, Duration.ofSeconds(5)));
  * }
  * }</pre>
  *
- * <p>The seeds run on all cores, each with its own instance of the test class, {@code @BeforeEach} and {@code @AfterEach} calls, extensions and
- * parameters. A failed assumption skips its seed. The seeds give one result together, and each seed that fails one more, up
- * to ten, after it was played again with its story written to {@code target/sim/CLASS.METHOD/SEED.trace} and drawn in {@code SEED.html}. The
- * message says what led to the failure, and how to see it again:
+ * <p>The seeds run in parallel. Each has its own instance of the test class, {@code @BeforeEach} and {@code @AfterEach} calls, extensions and
+ * parameters. A failed assumption skips its seed.
+ *
+ * <p>JUnit shows one failure for each kind of failure. Its message has the minimal faults, the likely cause and a replay command. The
+ * trace, the logs and an HTML page are written to {@code target/sim/CLASS.METHOD}. These system properties change what runs:
  *
  * <ul>
- *   <li>{@code -Dsim.seed=17}, or {@code 17,23}, or {@code 10..20}: plays exactly these, and writes their stories;
- *   <li>{@code -Dsim.repeat=17}: plays these twice each, and fails with the first thing that the two runs do not have in common;
- *   <li>{@code -Dsim.plan=FILE}: plays a plan, such as {@code SEED.plan} beside the story, edited or not;
- *   <li>{@code -Dsim.shrink}, or {@code -Dsim.shrink=60}: cuts the plan of each seed that fails down first, for 20 seconds or as many as it says;
- *   <li>{@code -Dsim.seeds=5000}, or {@code 501..1000}: plays so many, or those, instead of {@link #seeds}.
+ *   <li>{@code -Dsim.seed=17}, {@code 17,23} or {@code 10..20} runs exactly these seeds and writes their files.
+ *   <li>{@code -Dsim.faults=2,5} or {@code none} keeps only these faults of that seed.
+ *   <li>{@code -Dsim.plan=FILE} runs a saved plan, such as {@code SEED.plan} in the test's folder.
+ *   <li>{@code -Dsim.repeat=17} runs each of these seeds twice, and fails at the first difference.
+ *   <li>{@code -Dsim.seeds=5000} or {@code 501..1000} replaces {@link #seeds}.
+ *   <li>{@code -Dsim.shrink=600} shrinks each kind of failure for this number of seconds instead of 60; {@code 0} or {@code false} turns
+ *       shrinking off. A replay is shrunk only if this property is set.
+ *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
+ *   <li>{@code -Dsim.threads=2} limits the number of concurrent runs.
  * </ul>
  *
- * <p>Where such options do not reach the JVM of the tests, as with Gradle, {@code SIM_SEED=17} in the environment does the same.
+ * <p>If the build tool does not forward system properties, as Gradle does not, use environment variables such as {@code SIM_SEED=17}.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -46,42 +51,39 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(SimTestExtension.class)
 public @interface SimTest {
-    /** How many seeds. */
+    /** The number of seeds. */
     long seeds() default 500;
 
-    /** The first of them. */
+    /** The first seed. */
     long from() default 1;
 
-    /** Seeds that once found something. They run first. */
+    /** Seeds that failed in the past. They run first. */
     long[] regressions() default {};
 
-    /**
-     * More of them, in a resource beside the test class: one in a line, with whatever is worth saying after a {@code #}. Empty for
-     * none.
-     */
+    /** A resource next to the test class with more regression seeds, one per line. A {@code #} begins a comment. */
     String regressionsFile() default "";
 
     /**
-     * Plans of runs that once failed, in resources beside the test class. Each is played every time, and is a result of its own; unlike a seed it
-     * stays the same run when the test draws its faults in another way.
+     * Resources next to the test class with the plans of runs that failed in the past. Each plan runs every time and has its own result.
+     * Unlike a seed, a plan keeps its faults when the test changes how it generates them.
      */
     String[] plans() default {};
 
-    /** Whether the test fails if its own number of seeds never reaches something that is known, rather than list it. */
+    /**
+     * Whether the test fails if no seed reaches one of its checks or buggify points. Otherwise the summary only lists them. This applies only
+     * when the test runs all of its own seeds.
+     */
     boolean reachAll() default false;
 
-    /** Whether {@link dev.ariadne.sim.harness.Sim#interleaveFields} holds, for the code of the test too. */
+    /** Whether {@link dev.ariadne.sim.harness.Sim#interleaveFields} applies, including to the test's own code. */
     boolean interleaveFields() default false;
 
-    /** Events of one run, beyond which it is taken for one that never ends. */
+    /** The number of events after which a run fails as one that never ends. */
     long eventsMax() default 10_000_000;
 
-    /** Simulated seconds of one run, beyond which it is taken for one that never ends. */
+    /** The number of simulated seconds after which a run fails as one that never ends. */
     long simulatedSecondsMax() default 3_600;
 
-    /**
-     * Seconds of real time after which a run is given up, without those that other programs had the processors for. A guard against runs that
-     * hang; it decides nothing else.
-     */
+    /** Seconds of real time after which a run fails as a hang. Time in which other programs had the processors does not count. */
     long hangSeconds() default 60;
 }

@@ -1,14 +1,12 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.base.Throwables;
-import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestTemplate;
@@ -20,14 +18,8 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/**
- * Makes the entries of a {@link SimTest}: those that were asked for by their seed, or else one for the whole batch, followed by one for
- * each seed that failed in it.
- */
+/** Connects {@link SimTest} to JUnit: validates the declaration, and supplies the {@link TestEntries} and the {@code Sim} parameter. */
 final class SimTestExtension extends Placeholder implements TestTemplateInvocationContextProvider, ParameterResolver {
-    private static final int REPLAYED_MAX = 1_000;
-    private static final int FAILURES_SHOWN = 10;
-
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
@@ -96,20 +88,18 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
             UnfinishedWork.checkAfter(sim, invocation::proceed);
         } else if (hasOtherTemplate(call.getExecutable())) {
             invocation.skip();
-            playAll(context);
+            runAsOne(context);
         } else {
-            invocation.proceed(); // to the SeedResult
+            invocation.proceed(); // to the TestEntry
         }
     }
 
-    /** Runs the entries as a single result. The first two failures are the batch's summary and the report of its first seed. */
-    private static void playAll(ExtensionContext context) throws Throwable {
+    /** Runs the entries as a single result. The first failure is thrown, and the others are added to it as suppressed. */
+    private static void runAsOne(ExtensionContext context) {
         List<SimFailure> failures = new ArrayList<>();
-        entries(context).forEach(entry -> {
+        TestEntries.of(context).forEach(entry -> {
             try {
-                if (failures.size() < 2) {
-                    entry.play().execute();
-                }
+                entry.body().execute();
             } catch (SimFailure failure) {
                 failures.add(failure);
             } catch (Throwable other) {
@@ -133,65 +123,6 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
                 }
             });
         }
-        return entries(context).map(TestTemplateInvocationContext.class::cast);
-    }
-
-    private static Stream<SeedResult> entries(ExtensionContext context) {
-        SeedPlayer player = new SeedPlayer(context);
-        return entries(context, player)
-                .map(entry -> new SeedResult(entry.name(), () -> {
-                    try {
-                        entry.play().execute();
-                    } finally {
-                        player.publishEntries(context);
-                    }
-                }));
-    }
-
-    private static Stream<SeedResult> entries(ExtensionContext context, SeedPlayer player) {
-        Optional<String> shrinks = TestProperties.get(context, "sim.shrink");
-        shrinks.ifPresent(player::shrinkFor);
-        Optional<String> plan = TestProperties.get(context, "sim.plan");
-        if (plan.isPresent()) {
-            return Stream.of(new SeedResult("plan " + plan.get(), () -> player.replay(player.planIn(plan.get()))));
-        }
-        Optional<String> repeated = TestProperties.get(context, "sim.repeat");
-        if (repeated.isPresent()) {
-            return Seeds.parse("-Dsim.repeat", repeated.get(), REPLAYED_MAX).stream()
-                    .map(seed -> new SeedResult("seed " + seed + " twice", () -> player.repeat(seed)));
-        }
-        Optional<String> replayed = TestProperties.get(context, "sim.seed");
-        if (replayed.isPresent()) {
-            return Seeds.parse("-Dsim.seed", replayed.get(), REPLAYED_MAX).stream()
-                    .map(seed -> new SeedResult("seed " + seed, () -> player.replay(seed)));
-        }
-        BatchEntry batch = new BatchEntry(player, TestProperties.get(context, "sim.seeds"), shard(context));
-        // what failed is asked for only once the batch has run
-        Stream<SeedResult> seeds =
-                Stream.of(true, false).flatMap(first -> first ? Stream.of(batch.entry()) : failures(player, batch));
-        return Stream.concat(regressions(player), seeds);
-    }
-
-    private static Shard shard(ExtensionContext context) {
-        try {
-            return context.getConfigurationParameter("sim.shard")
-                    .map(Shard::parse)
-                    .orElseGet(() -> Shard.of(System.getenv()));
-        } catch (IllegalArgumentException e) {
-            throw new BadSettingException("-Dsim.shard: " + e.getMessage());
-        }
-    }
-
-    /** Plans beside the test, each of which once failed. */
-    private static Stream<SeedResult> regressions(SeedPlayer player) {
-        return Stream.of(player.settings().plans())
-                .map(name -> new SeedResult("plan " + name, () -> player.replay(player.planBeside(name))));
-    }
-
-    private static Stream<SeedResult> failures(SeedPlayer player, BatchEntry batch) {
-        return batch.failures().stream()
-                .limit(FAILURES_SHOWN)
-                .map(failure -> new SeedResult(
-                        "seed " + failure.seed() + ": " + failure.violation().check(), () -> player.show(failure)));
+        return TestEntries.of(context).map(TestTemplateInvocationContext.class::cast);
     }
 }

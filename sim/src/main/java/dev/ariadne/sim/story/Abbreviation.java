@@ -17,7 +17,7 @@ public final class Abbreviation {
     private static final int COLLECTION_LENGTH_MAX = 80;
 
     private static final int LINE_LENGTH_MAX = 600;
-    private static final int LINES_MAX = 14;
+    private static final int LINES_MAX = 16;
     private static final Pattern LONG_WORD = Pattern.compile("\\S{200,}");
 
     private Abbreviation() {}
@@ -39,6 +39,11 @@ public final class Abbreviation {
             lines.add(LINES_MAX - 5, "... " + Sentences.count(omitted, "line") + " omitted ...");
         }
         return lines;
+    }
+
+    /** Returns whether {@link #of} omits more than white space. */
+    public static boolean omitsSomething(String text) {
+        return !String.join("", of(text)).replaceAll("\\s", "").equals(text.replaceAll("\\s", ""));
     }
 
     /** Returns the text, or its beginning and its end if it is longer than the given length. */

@@ -2,7 +2,6 @@ package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
@@ -11,13 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * A failure on one screen of 80 columns: what was promised, what happened instead, the faults that it takes, and the events that led to it.
- */
+/** Explains a failure in 80 columns: the invariant, its violation, the faults, and the events that led to it. */
 public final class Explanation {
     public static final int WIDTH = 80;
 
-    /** Beyond this, whoever reads wants the page. */
+    /** The HTML page shows more. */
     private static final int EVENTS_MAX = 20;
 
     private static final int SHOWN_OF_EACH = 6;
@@ -28,23 +25,23 @@ public final class Explanation {
     private final Sentences sentences;
     private final Map<TimedFault, String> otherwise = new LinkedHashMap<>();
 
-    /** @param chronicle of a run that ended with a violation, which is its last event of that kind */
+    /** @param chronicle the events of a run that ended with a violation */
     public Explanation(Chronicle chronicle) {
         this.chronicle = chronicle;
         sentences = new Sentences(chronicle::nameOf);
     }
 
     /**
-     * Says of a fault what is broken without it, which is something else than with it.
+     * Notes that the run fails in another way without the given fault.
      *
-     * @param broken a promise and when it was broken
+     * @param broken describes that other failure
      */
     public Explanation otherwise(TimedFault fault, String broken) {
         otherwise.put(fault, broken);
         return this;
     }
 
-    /** The events that led to the violation, which is the last; empty if there was none. */
+    /** Returns the events that led to the violation, ending with the violation itself, or nothing if there is no violation. */
     public List<Event> slice() {
         return chronicle
                 .violation()
@@ -53,11 +50,11 @@ public final class Explanation {
     }
 
     /**
-     * The screen, without the commands that show more.
+     * Returns the explanation.
      *
-     * @param promise what should hold, in a sentence; may be empty
-     * @param plan of the run
-     * @param whole the plan that it was cut down from, or the same
+     * @param promise the invariant as a sentence; may be empty
+     * @param plan the plan of the run
+     * @param whole the plan before shrinking, or the same plan
      */
     public List<String> lines(String promise, Plan plan, Plan whole) {
         List<String> lines = new ArrayList<>();
@@ -71,22 +68,26 @@ public final class Explanation {
         });
         lines.add("");
         addFaults(lines, plan, whole);
-        List<Event> slice = slice();
-        if (slice.size() > 1) {
+        List<String> events = eventLines();
+        if (!events.isEmpty()) {
             lines.add("");
-            lines.add("How it came about, in milliseconds:");
-            int width = Math.min(
-                    WHO_MAX,
-                    slice.stream()
-                            .mapToInt(event -> sentences.who(event).length())
-                            .max()
-                            .orElse(0));
-            slice.forEach(event -> lines.add(line(event, width)));
+            lines.add("Events that led to the failure (times in ms):");
+            lines.addAll(events);
         }
         return lines;
     }
 
-    /** The beginning and the end of a long text. */
+    /** Returns one line for each event of the {@link #slice}, or nothing if the slice has only the violation. */
+    public List<String> eventLines() {
+        List<Event> slice = slice();
+        int width = slice.stream()
+                .mapToInt(event -> Math.min(WHO_MAX, sentences.who(event).length()))
+                .max()
+                .orElse(0);
+        return slice.size() > 1 ? slice.stream().map(event -> line(event, width)).toList() : List.of();
+    }
+
+    /** Omits the middle of a long text. */
     private static List<String> shortened(List<String> lines) {
         if (lines.size() <= TEXT_LINES_MAX) {
             return lines;
@@ -103,8 +104,8 @@ public final class Explanation {
                 : " and " + count(plan.operations().size(), whole.operations().size(), "operation");
         List<String> needed = new ArrayList<>();
         plan.faults().stream().limit(SHOWN_OF_EACH).forEach(fault -> {
-            needed.addAll(
-                    indented(Sentences.time(fault.at()) + "  " + Sentences.fault(PlanText.write(fault.fault())), "  "));
+            String text = FaultDescription.of(fault.fault(), chronicle::nameOf);
+            needed.addAll(indented(Sentences.time(fault.at()) + "  " + text, "  "));
             if (otherwise.containsKey(fault)) {
                 needed.addAll(indented("without it " + otherwise.get(fault), "      "));
             }
@@ -115,7 +116,7 @@ public final class Explanation {
                 .forEach(operation ->
                         needed.addAll(indented(Sentences.time(operation.at()) + "  " + operation.operation(), "  ")));
         addMore(needed, plan.operations().size());
-        lines.add((plan.equals(whole) ? "The run had " : "It takes ")
+        lines.add((plan.equals(whole) ? "The run had " : "The failure needs ")
                 + count(plan.faults().size(), whole.faults().size(), "fault")
                 + operations
                 + (needed.isEmpty() ? "." : ":"));

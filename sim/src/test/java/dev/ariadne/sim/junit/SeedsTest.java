@@ -20,14 +20,14 @@ class SeedsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1O..20 | it: '1O..20' is no seed; write 17, or 17,23, or 10..20",
-                "17,, | it: '' is no seed; write 17, or 17,23, or 10..20",
-                "99999999999999999999 | it: '99999999999999999999' is no seed; write 17, or 17,23, or 10..20",
+                "1O..20 | it: '1O..20' is not a seed; write 17, or 17,23, or 10..20",
+                "17,, | it: '' is not a seed; write 17, or 17,23, or 10..20",
+                "99999999999999999999 | it: '99999999999999999999' is not a seed; write 17, or 17,23, or 10..20",
                 "20..10 | it: the range 20..10 ends before it begins",
                 "1..11 | it: more than 10 seeds at once",
                 "1..6,11..16 | it: more than 10 seeds at once"
             })
-    void what_is_no_seed_is_said_in_one_line(String text, String line) {
+    void invalid_seed_is_reported_in_one_line(String text, String line) {
         assertThatThrownBy(() -> Seeds.parse("it", text, 10))
                 .isInstanceOf(BadSettingException.class)
                 .hasMessage(line);
@@ -41,17 +41,17 @@ class SeedsTest {
 
     @ParameterizedTest
     @CsvSource({"0", "-3", "many", "1e6"})
-    void what_is_no_number_of_seeds_is_said_in_one_line(String text) {
+    void invalid_number_of_seeds_is_reported_in_one_line(String text) {
         assertThatThrownBy(() -> Seeds.parseMany("it", text, 1))
                 .isInstanceOf(BadSettingException.class)
-                .hasMessage("it: '" + text + "' is no number of seeds; write 5000, or a range such as 501..1000");
+                .hasMessage("it: '" + text + "' is not a number of seeds; write 5000, or a range such as 501..1000");
     }
 
     @Test
-    void a_file_has_one_seed_a_line_and_room_for_words() {
+    void file_has_one_seed_per_line_and_comments() {
         assertThat(Seeds.parseLines("it", List.of("# found", "", "17  # a lost write", " 4711")))
                 .containsExactly(17L, 4711L);
         assertThatThrownBy(() -> Seeds.parseLines("it", List.of("17", "x")))
-                .hasMessage("it, line 2: 'x' is no seed; write 17, or 17,23, or 10..20");
+                .hasMessage("it, line 2: 'x' is not a seed; write 17, or 17,23, or 10..20");
     }
 }

@@ -30,14 +30,14 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** What JUnit shows of tests that play seeds, some of which fail. */
+/** Checks the results that JUnit shows for passing and failing {@link SimTest}s. */
 class SimTestTest {
-    /** Seeds in the order in which they were begun, of the samples that say so. */
+    /** The seeds that {@link #tick} has started, in order. */
     static final List<Long> BEGUN = Collections.synchronizedList(new ArrayList<>());
 
     static final AtomicLong CALLS = new AtomicLong();
 
-    /** Whether the samples are run from here, as they should be, rather than by somebody who runs every class there is. */
+    /** Enables the samples only while this class runs them. */
     private static boolean running;
 
     @BeforeEach
@@ -52,47 +52,43 @@ class SimTestTest {
     }
 
     @Test
-    void a_batch_that_finds_nothing_is_one_result() {
+    void passing_batch_is_one_result() {
         assertThat(run(Samples.class, "passes")).containsExactly("passed 40 seeds: ");
     }
 
     @Test
-    void each_seed_that_fails_has_a_result_of_its_own_after_that_of_the_batch() {
-        List<String> results = run(Samples.class, "fails_on_multiples_of_ten");
-        assertThat(results).hasSize(5);
-        assertThat(results.get(0))
-                .startsWith(
-                        "failed 40 seeds: 4 of 40 seeds failed: 10, 20, 30, 40\n80 events, 0 simulated seconds, hash ")
-                .contains("seed 10: round  at 20.000 ms  ten of them", "-Dsim.seed=10");
-        assertThat(results.get(1)).startsWith("failed seed 10: round: round  at 20.000 ms  ten of them");
-        assertThat(results.get(4)).startsWith("failed seed 40: round: round  at 20.000 ms  ten of them");
+    void seeds_that_fail_in_the_same_way_are_one_result() {
+        assertThat(run(Samples.class, "fails_on_multiples_of_ten"))
+                .singleElement()
+                .asString()
+                .startsWith("failed 40 seeds: Check \"round\" failed at SimTestTest.java:")
+                .contains("(seed 10, at 0.020 s)\n  ten of them", "Seeds:  4 of 40 failed: 10, 20, 30, 40");
     }
 
     @Test
-    void the_message_says_how_to_see_the_seed_again_and_where_its_story_is() throws IOException {
-        String message = run(Samples.class, "fails_on_multiples_of_ten").get(2);
-        assertThat(message)
-                .contains("again: mvn test -pl sim -am -Dsurefire.failIfNoSpecifiedTests=false"
-                        + " '-Dtest=SimTestTest$Samples#fails_on_multiples_of_ten' -Dsim.seed=20")
-                .contains("story: sim/target/sim/SimTestTest$Samples.fails_on_multiples_of_ten/20.trace, hash ")
-                .contains("drawn: {size=")
+    void report_has_the_replay_command_and_points_to_the_files() throws IOException {
+        assertThat(run(Samples.class, "fails_on_multiples_of_ten").get(0))
+                .contains("Replay: mvn test -pl sim -am -Dsurefire.failIfNoSpecifiedTests=false"
+                        + " '-Dtest=SimTestTest$Samples#fails_on_multiples_of_ten' -Dsim.seed=10")
+                .contains("Trace:  sim/target/sim/SimTestTest$Samples.fails_on_multiples_of_ten/10.trace, hash ")
+                .contains("Setup:  size=")
                 .contains("note: 20.000 ms  nearly there")
                 .doesNotContain("not deterministic");
-        assertThat(read("fails_on_multiples_of_ten/20.trace")).contains("nearly there");
-        assertThat(read("fails_on_multiples_of_ten/20.plan")).contains("size");
-        assertThat(read("fails_on_multiples_of_ten/20.history")).isEqualTo("once upon a time");
-        assertThat(read("fails_on_multiples_of_ten/20.txt")).contains("ten of them", "again: ");
-        assertThat(read("fails_on_multiples_of_ten/report.txt")).contains("4 of 40 seeds failed: 10, 20, 30, 40");
-        assertThat(folder("fails_on_multiples_of_ten/21.trace")).doesNotExist();
+        assertThat(read("fails_on_multiples_of_ten/10.trace")).contains("nearly there");
+        assertThat(read("fails_on_multiples_of_ten/10.plan")).contains("size");
+        assertThat(read("fails_on_multiples_of_ten/10.history")).isEqualTo("once upon a time");
+        assertThat(read("fails_on_multiples_of_ten/10.txt")).contains("ten of them", "Replay: ");
+        assertThat(read("fails_on_multiples_of_ten/report.txt")).contains("4 of 40 failed: 10, 20, 30, 40");
+        assertThat(folder("fails_on_multiples_of_ten/11.trace")).doesNotExist();
     }
 
     @Test
-    void seeds_asked_for_are_played_alone_and_told() throws IOException {
+    void selected_seeds_run_alone_with_a_trace() throws IOException {
         String method = "fails_on_multiples_of_ten";
         assertThat(run(Samples.class, method, "sim.seed", "9..11"))
                 .satisfiesExactly(
                         nine -> assertThat(nine).isEqualTo("passed seed 9: "),
-                        ten -> assertThat(ten).startsWith("failed seed 10: round  at 20.000 ms  ten of them"),
+                        ten -> assertThat(ten).startsWith("failed seed 10: Check \"round\" failed").contains("ten of them"),
                         eleven -> assertThat(eleven).isEqualTo("passed seed 11: "));
         assertThat(BEGUN).containsExactly(9L, 10L, 11L);
         String story = read(method + "/9.trace");
@@ -103,27 +99,28 @@ class SimTestTest {
 
     @Test
     void a_replay_has_the_hash_of_the_batch() {
-        String batch = run(Samples.class, "fails_on_multiples_of_ten").get(1);
+        String batch = run(Samples.class, "fails_on_multiples_of_ten").get(0);
         String replay = run(Samples.class, "fails_on_multiples_of_ten", "sim.seed", "10")
                 .get(0);
         assertThat(batch).matches("(?s).*hash [0-9a-f]{16}\n.*");
-        assertThat(replay.substring(replay.indexOf("again"))).isEqualTo(batch.substring(batch.indexOf("again")));
+        assertThat(replay.substring(replay.indexOf("Check")))
+                .isEqualTo(batch.substring(batch.indexOf("Check")).replaceFirst("Seeds: .*\n", ""));
     }
 
     @Test
-    void regressions_are_played_first() {
+    void regressions_run_first() {
         List<String> results = run(Samples.class, "has_regressions");
         assertThat(results.get(0))
-                .startsWith("failed 7 seeds, 4 of them regressions: 3 of 7 seeds failed: 17, 3, 2")
-                .contains("seed 17: low");
-        assertThat(results).hasSize(4);
+                .startsWith("failed 7 seeds, 4 of them regressions: Check \"low\" failed")
+                .contains("(seed 17, ", "3 of 7 failed: 17, 3, 2");
+        assertThat(results).hasSize(1);
         BEGUN.clear();
         run(Samples.class, "has_regressions", "sim.seed", "1");
         assertThat(BEGUN).containsExactly(1L);
     }
 
     @Test
-    void how_many_seeds_can_be_said_from_outside() {
+    void option_replaces_the_number_of_seeds() {
         assertThat(run(Samples.class, "passes", "sim.seeds", "3")).containsExactly("passed 3 seeds: ");
         BEGUN.clear();
         run(Samples.class, "has_regressions", "sim.seeds", "90..91");
@@ -137,16 +134,16 @@ class SimTestTest {
     }
 
     @Test
-    void what_cannot_be_played_is_said_in_one_line() {
+    void bad_options_and_declarations_are_reported_in_one_line() {
         assertThat(run(Samples.class, "passes", "sim.seed", "x"))
-                .containsExactly("failed passes(Sim): -Dsim.seed: 'x' is no seed; write 17, or 17,23, or 10..20");
+                .containsExactly("failed passes(Sim): -Dsim.seed: 'x' is not a seed; write 17, or 17,23, or 10..20");
         assertThat(run(Samples.class, "passes", "sim.seeds", "x"))
-                .containsExactly("failed passes(Sim): -Dsim.seeds: 'x' is no number of seeds; write 5000,"
+                .containsExactly("failed passes(Sim): -Dsim.seeds: 'x' is not a number of seeds; write 5000,"
                         + " or a range such as 501..1000");
         assertThat(run(Samples.class, "takes_no_sim").get(0))
                 .endsWith("SimTestTest$Samples.takes_no_sim: a @SimTest must have a parameter of type Sim");
         assertThat(run(Samples.class, "names_a_file_that_is_not_there").get(0))
-                .contains("there is no resource nowhere.seeds beside " + Samples.class.getName());
+                .contains("there is no resource nowhere.seeds next to " + Samples.class.getName());
         assertThat(run(NeedsSomething.class, "passes"))
                 .singleElement()
                 .asString()
@@ -154,10 +151,10 @@ class SimTestTest {
     }
 
     @Test
-    void what_the_test_throws_is_the_cause_and_its_stack_is_shown() {
+    void exception_of_the_test_is_the_cause_and_supplies_the_stack() {
         List<Throwable> failures = failures(Samples.class, "throws_something");
-        assertThat(failures).hasSize(2).allSatisfy(failure -> {
-            assertThat(failure).hasMessageContaining("IllegalStateException  at 0.000 ms  by the test");
+        assertThat(failures).hasSize(1).allSatisfy(failure -> {
+            assertThat(failure).hasMessageContainingAll("IllegalStateException at SimTestTest.java:", "by the test");
             assertThat(failure.getCause()).isInstanceOf(IllegalStateException.class);
             assertThat(failure.getStackTrace()[0].getMethodName()).isEqualTo("throws_something");
         });
@@ -174,34 +171,46 @@ class SimTestTest {
         assertThat(run(Samples.class, "does_nothing"))
                 .singleElement()
                 .asString()
-                .contains("vacuous, for it exercised nothing");
+                .contains("The test exercised nothing");
     }
 
     @Test
-    void what_was_never_reached_is_listed_and_fails_where_that_is_asked_for() throws IOException {
+    void unreached_checks_are_listed_and_fail_with_reachAll() throws IOException {
         assertThat(run(Samples.class, "never_gets_there")).containsExactly("passed 40 seeds: ");
-        assertThat(read("never_gets_there/report.txt")).contains("never reached: the moon");
+        assertThat(read("never_gets_there/report.txt")).contains("Never reached: the moon");
         assertThat(run(Samples.class, "must_get_there"))
                 .singleElement()
                 .asString()
-                .contains("not everything was reached", "never reached: the moon");
+                .contains("did not reach everything", "Never reached: the moon");
         assertThat(run(Samples.class, "must_get_there", "sim.seeds", "2")).containsExactly("passed 2 seeds: ");
     }
 
     @Test
-    void a_test_that_is_not_deterministic_says_so() {
-        List<String> results = run(Samples.class, "depends_on_what_ran_before");
-        assertThat(results.get(0)).contains("Determinism");
-        assertThat(results).anyMatch(result -> result.contains("not deterministic: in the batch its hash was"));
+    void nondeterministic_test_shows_the_first_difference_and_its_source_line() {
+        assertThat(run(Samples.class, "depends_on_what_ran_before"))
+                .singleElement()
+                .asString()
+                .contains("Check \"not three\" failed", "The run is not deterministic", "First event that differs");
+        assertThat(run(Samples.class, "depends_on_what_ran_before", "sim.seeds", "2"))
+                .singleElement()
+                .asString()
+                .containsSubsequence(
+                        "The test is not deterministic: two runs of seed 1 differ",
+                        "one run: ",
+                        "call ",
+                        "other run: ",
+                        "depends_on_what_ran_before(SimTestTest.java:",
+                        "Usual remedies:",
+                        "-Dsim.repeat=1");
     }
 
     @Test
-    void a_seed_that_never_ends_is_over_by_its_budget() {
+    void budget_ends_an_endless_run() {
         assertThat(run(Samples.class, "never_ends").get(0)).contains("Budget", "still running after 1000 events");
     }
 
     @Test
-    void a_new_batch_deletes_what_the_last_one_left() throws IOException {
+    void batch_deletes_the_files_of_earlier_runs() throws IOException {
         Files.createDirectories(folder("passes"));
         Files.writeString(folder("passes/99.trace"), "old");
         run(Samples.class, "passes");
@@ -209,21 +218,30 @@ class SimTestTest {
     }
 
     @Test
-    void a_failure_is_cut_down_where_that_is_asked_for_and_says_what_led_to_it() throws IOException {
-        List<String> results = run(Samples.class, "breaks_by_a_crash", "sim.shrink", "30");
-        assertThat(results.get(1))
-                .contains("page: sim/target/sim/SimTestTest$Samples.breaks_by_a_crash/")
-                .containsPattern("It takes 1 fault \\(of \\d+\\)")
-                .contains("How it came about", "loses power", "BROKEN never down");
-        assertThat(results.get(2)).contains("The run had"); // the second of the same kind is told as it was
-        assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", "soon"))
+    void failure_is_shrunk_by_default_and_lists_the_events_that_led_to_it() {
+        assertThat(run(Samples.class, "breaks_by_a_crash"))
                 .singleElement()
                 .asString()
-                .contains("-Dsim.shrink: 'soon' is no number of seconds");
+                .contains("Page:   sim/target/sim/SimTestTest$Samples.breaks_by_a_crash/")
+                .containsPattern("Minimal faults \\(1 of \\d+\\):\n +[\\d.]+ s  power loss on all nodes, restart after ")
+                .contains("Last events that led to the failure", "loses power", "BROKEN never down");
     }
 
     @Test
-    void a_plan_takes_the_place_of_what_a_seed_would_draw() throws IOException {
+    void shrinking_can_be_turned_off() {
+        for (String off : List.of("0", "false")) {
+            assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", off).get(0))
+                    .contains("\nFaults:\n")
+                    .doesNotContain("-Dsim.faults");
+        }
+        assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", "soon"))
+                .singleElement()
+                .asString()
+                .contains("-Dsim.shrink must be a number of seconds, true or false, but is 'soon'");
+    }
+
+    @Test
+    void plan_replaces_the_generated_faults() throws IOException {
         run(Samples.class, "breaks_by_a_crash", "sim.shrink", "30");
         Path plan;
         try (var files = Files.list(folder("breaks_by_a_crash"))) {
@@ -247,17 +265,17 @@ class SimTestTest {
     }
 
     @Test
-    void a_plan_beside_the_test_is_played_every_time() {
+    void plan_resource_runs_every_time() {
         assertThat(run(Samples.class, "has_a_plan"))
                 .satisfiesExactly(
                         plan -> assertThat(plan)
-                                .startsWith("failed plan SimTestTest.plan: never down")
-                                .contains("The run had 1 fault"),
+                                .startsWith("failed plan SimTestTest.plan: Check \"never down\" failed")
+                                .contains("1.000 s  power loss on node 1, restart after 50 ms", "-Dsim.plan="),
                         batch -> assertThat(batch).isEqualTo("passed 3 seeds: "));
     }
 
     @Test
-    void each_seed_has_what_comes_before_and_after_it() {
+    void each_seed_has_its_own_fixtures() {
         assertThat(run(WithFixtures.class, "has_them")).containsExactly("passed 5 seeds: ");
         assertThat(run(WithParameters.class, "passes")).containsExactly("passed 1 seed: ");
     }
@@ -270,7 +288,7 @@ class SimTestTest {
         return Files.readString(folder(name));
     }
 
-    /** The results of a test as JUnit shows them: how it ended, name and message. */
+    /** Returns the status, name and message of each of a test's results. */
     private static List<String> run(Class<?> type, String method, String... setting) {
         return execute(type, method, setting).stream().map(Result::toString).toList();
     }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -9,18 +10,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The folder of a test under {@code target/sim}: what its last batch found, and what was replayed since. */
-final class Stories {
+/** The folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
+final class OutputFolder {
     private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
 
+    private final String test;
     private final Path folder;
 
-    Stories(String test) {
+    OutputFolder(ExtensionContext context) {
+        test = nameOf(context);
         folder = ReplayLine.module().resolve("target").resolve("sim").resolve(test);
     }
 
     /** Returns {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized. */
-    static String nameOf(ExtensionContext context) {
+    String test() {
+        return test;
+    }
+
+    private static String nameOf(ExtensionContext context) {
         String invocations = INVOCATION
                 .matcher(context.getUniqueId())
                 .results()
@@ -30,7 +37,7 @@ final class Stories {
                 + context.getRequiredTestMethod().getName() + invocations;
     }
 
-    /** Deletes what an earlier batch left. */
+    /** Deletes the files of earlier runs. */
     void clear() {
         if (!Files.isDirectory(folder)) {
             return;
@@ -44,22 +51,23 @@ final class Stories {
         }
     }
 
-    Story story(long seed) throws IOException {
+    TraceFile trace(String name) throws IOException {
         Files.createDirectories(folder);
-        return new Story(folder.resolve(seed + ".trace"));
+        return new TraceFile(folder.resolve(name));
     }
 
     void write(String name, String text) {
         try {
             Files.createDirectories(folder);
-            Files.writeString(folder.resolve(name), text);
+            // Unlike writeString, getBytes accepts unpaired surrogates.
+            Files.write(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Where a file is, as seen from where the build was started. */
-    Path pathOf(String name) {
-        return ReplayLine.top().relativize(folder.resolve(name));
+    /** Returns the path of a file, or of a pattern, relative to the folder in which the build was started. */
+    String pathOf(String name) {
+        return ReplayLine.top().relativize(folder) + folder.getFileSystem().getSeparator() + name;
     }
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * One result as JUnit shows it. JUnit's own call of the test method is skipped: the method is called once for every seed, each time
- * with a {@link Sim} and an instance of its own.
+ * One result that JUnit shows. JUnit's own call of the test method is skipped: the body calls the method once for each
+ * run, with a new {@link Sim} and a new instance.
  */
-record SeedResult(String name, Executable play) implements TestTemplateInvocationContext, InvocationInterceptor {
+record TestEntry(String name, Executable body) implements TestTemplateInvocationContext, InvocationInterceptor {
     @Override
     public String getDisplayName(int invocationIndex) {
         return name;
@@ -30,6 +30,6 @@ record SeedResult(String name, Executable play) implements TestTemplateInvocatio
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
         invocation.skip();
-        play.execute();
+        body.execute();
     }
 }

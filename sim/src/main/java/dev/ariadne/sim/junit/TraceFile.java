@@ -3,6 +3,8 @@ package dev.ariadne.sim.junit;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -10,19 +12,19 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trace of a run in a file: its beginning and its end, and of a very long one not what is between. The world it tells of never
- * hears of a full disk.
+ * Writes a trace to a file, omitting the middle of a very long one. Write errors are deferred until {@link #close}, so they cannot affect the
+ * simulation.
  */
-final class Story implements Closeable {
+final class TraceFile implements Closeable {
     private static final int LINES_MAX = 200_000;
 
     private final BufferedWriter out;
     private final Deque<String> last = new ArrayDeque<>();
     private long lines;
-    private @Nullable IOException broken;
+    private @Nullable IOException error;
 
-    Story(Path file) throws IOException {
-        out = Files.newBufferedWriter(file);
+    TraceFile(Path file) throws IOException {
+        out = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
     }
 
     void add(String line) {
@@ -38,14 +40,14 @@ final class Story implements Closeable {
 
     @Override
     public void close() throws IOException {
-        long leftOut = lines - LINES_MAX - last.size();
-        if (leftOut > 0) {
-            write("… " + leftOut + " lines left out …");
+        long omitted = lines - LINES_MAX - last.size();
+        if (omitted > 0) {
+            write("... " + omitted + " lines omitted ...");
         }
         last.forEach(this::write);
         out.close();
-        if (broken != null) {
-            throw broken;
+        if (error != null) {
+            throw error;
         }
     }
 
@@ -54,7 +56,7 @@ final class Story implements Closeable {
             out.write(line);
             out.newLine();
         } catch (IOException e) {
-            broken = e;
+            error = e;
         }
     }
 }

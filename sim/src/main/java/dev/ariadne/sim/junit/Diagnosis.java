@@ -1,0 +1,115 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.story.Sentences;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/** Turns a failing run into a report: shrinks its faults, repeats it with a trace, and checks that the repetition is the same run. */
+final class Diagnosis {
+    private final SeedRunner runner;
+    private final ReplayLine replay;
+    private final Duration shrinkTime;
+
+    /** @param shrinkTime zero if failures are not shrunk */
+    Diagnosis(SeedRunner runner, ReplayLine replay, Duration shrinkTime) {
+        this.runner = runner;
+        this.replay = replay;
+        this.shrinkTime = shrinkTime;
+    }
+
+    /** Diagnoses a failure of a batch. The given fields end the report. */
+    SimFailure ofBatch(RunResult failed, List<String> fields) {
+        String stem = Long.toString(failed.seed());
+        ReplayLine command = replay.with("sim.seed", stem);
+        if (failed.sim() == null) {
+            return ofHang(failed, command).fields(fields).save(runner.folder(), stem);
+        }
+        FaultShrinker.Shrunk shrunk = shrink(failed);
+        TracedRun traced = trace(shrunk.run(), stem);
+        return report(failed, shrunk, traced, select(command, failed, shrunk.run()))
+                .fields(fields)
+                .save(runner.folder(), stem);
+    }
+
+    /**
+     * Diagnoses a run that was replayed with a trace.
+     *
+     * @param command the command that replays the run
+     */
+    SimFailure ofReplay(TracedRun first, ReplayLine command) {
+        RunResult failed = first.result();
+        if (failed.sim() == null) {
+            return ofHang(failed, command).fields(first.files()).save(runner.folder(), first.stem());
+        }
+        FaultShrinker.Shrunk shrunk = shrink(failed);
+        boolean isSmaller = !shrunk.run().equals(failed);
+        TracedRun traced = isSmaller ? trace(shrunk.run(), first.stem()) : first;
+        ReplayLine exact = isSmaller && failed.given() != null
+                ? replay.with("sim.plan", runner.folder().pathOf(first.stem() + ".plan"))
+                : select(command, failed, shrunk.run());
+        return report(failed, shrunk, traced, exact).save(runner.folder(), first.stem());
+    }
+
+    private static FailureReport ofHang(RunResult hung, ReplayLine command) {
+        return new FailureReport(Objects.requireNonNull(hung.failure()))
+                .section(List.of("If the run only needs more time, raise hangSeconds of @SimTest."))
+                .fields(List.of(FailureReport.field("Replay", command.text())));
+    }
+
+    private FaultShrinker.Shrunk shrink(RunResult failed) {
+        return shrinkTime.isZero()
+                ? new FaultShrinker.Shrunk(failed, false)
+                : FaultShrinker.shrink(runner, failed, shrinkTime);
+    }
+
+    private TracedRun trace(RunResult run, String stem) {
+        return TracedRun.of(runner.folder(), stem, trace -> runner.runTraced(run.seed(), run.given(), trace));
+    }
+
+    private static ReplayLine select(ReplayLine command, RunResult whole, RunResult shrunk) {
+        Plan part = shrunk.given();
+        return part == null || shrunk.equals(whole) ? command : command.with("sim.faults", FaultSelection.of(part, plan(whole)));
+    }
+
+    private FailureReport report(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
+        boolean failsAgain = Objects.equals(traced.result().kind(), whole.kind());
+        RunResult shown = failsAgain ? traced.result() : shrunk.run();
+        SeedFailure failure = Objects.requireNonNull(shown.failure());
+        FailureReport report = new FailureReport(failure);
+        List<TimedFault> faults = FaultShrinker.begun(plan(shown), failure);
+        if (!plan(whole).faults().isEmpty()) {
+            report.faults(heading(faults.size(), plan(whole).faults().size(), shrunk), faults, traced.chronicle());
+        }
+        if (failsAgain) {
+            report.cause(traced.chronicle());
+        }
+        if (!traced.result().isSameRun(shrunk.run())) {
+            String effect = failsAgain ? "failed again, but with other events" : "did not fail in the same way";
+            report.section(new Nondeterminism(runner, shrunk.run())
+                    .explain("The run is not deterministic: its replay " + effect + ".", 1));
+        }
+        return report.fields(List.of(FailureReport.field("Replay", command.text())))
+                .fields(traced.files())
+                .details(Objects.requireNonNull(shown.sim()));
+    }
+
+    private String heading(int shown, int all, FaultShrinker.Shrunk shrunk) {
+        if (shown == 0) {
+            return "The failure does not need any of the " + Sentences.count(all, "generated fault") + ".";
+        } else if (shrinkTime.isZero()) {
+            return "Faults:";
+        } else if (shrunk.isMinimal()) {
+            return "Minimal faults (" + shown + " of " + all + "):";
+        }
+        return "Faults (" + shown + " of " + all + "; shrinking reached its limit, which -Dsim.shrink="
+                + Math.min(99_999, 10 * shrinkTime.toSeconds()) + " raises):";
+    }
+
+    private static Plan plan(RunResult run) {
+        return Objects.requireNonNull(run.sim()).plan();
+    }
+}

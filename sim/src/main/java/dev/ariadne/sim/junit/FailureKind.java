@@ -1,0 +1,93 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.world.Origin;
+import java.util.List;
+import java.util.Optional;
+import org.opentest4j.MultipleFailuresError;
+
+/**
+ * Identifies the failures that probably have the same cause. A named check is identified by its name, and an assertion or exception by its
+ * source line. Messages do not count, because their values differ from seed to seed.
+ *
+ * @param title what failed, such as "Assertion failed"
+ * @param place the frame of the user's code, or an empty string if the title alone identifies the kind
+ */
+record FailureKind(String title, String place) {
+    private static final String ASSERTION = "Assertion failed";
+
+    /** Bounds the search through an exception's causes, which can form a cycle. */
+    private static final int CAUSES_MAX = 20;
+
+    static FailureKind of(SeedFailure failure) {
+        String place = isNamed(failure)
+                ? ""
+                : frame(failure.where())
+                        .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
+                        .orElse("");
+        return new FailureKind(title(failure), place);
+    }
+
+    /** Returns the title followed by the source line, such as "Assertion failed at StoreTest.java:31". */
+    static String headline(SeedFailure failure) {
+        return title(failure)
+                + frame(failure.where()).map(frame -> " at " + Origin.line(frame)).orElse("");
+    }
+
+    private static String title(SeedFailure failure) {
+        String check = failure.violation().check();
+        Throwable origin = origin(failure.where());
+        String ofThrown = origin instanceof AssertionError ? ASSERTION : origin.getClass().getSimpleName();
+        return switch (check) {
+            case "Uncaught" -> origin instanceof AssertionError ? ASSERTION : "Uncaught " + ofThrown;
+            case "WayOut" -> "Simulation escape (WayOut)";
+            case "Budget" -> "Budget exceeded";
+            case "fail" -> ASSERTION;
+            case "Deadlock", "DeadlockError" -> "Deadlock";
+            case "Hang" -> check;
+            default -> {
+                if (isThrown(failure)) {
+                    yield ofThrown;
+                }
+                boolean isOfUser = check.equals(failure.where().getMessage()) || !isNamed(failure);
+                yield isOfUser ? "Check \"" + check + "\" failed" : check;
+            }
+        };
+    }
+
+    /** Returns whether the test method itself threw the exception. */
+    private static boolean isThrown(SeedFailure failure) {
+        return failure.violation().check().equals(failure.where().getClass().getSimpleName());
+    }
+
+    /** Returns whether the stack is no part of the kind: it is arbitrary, or Ariadne created it only to locate a named check. */
+    private static boolean isNamed(SeedFailure failure) {
+        String check = failure.violation().check();
+        if (check.startsWith("Deadlock") || check.equals("Hang") || failure.where() instanceof StackOverflowError) {
+            return true;
+        }
+        StackTraceElement[] stack = failure.where().getStackTrace();
+        return failure.where().getClass() == AssertionError.class
+                && !List.of("fail", "Uncaught", "AssertionError").contains(check)
+                && stack.length > 0
+                && Frames.isOfAriadne(stack[0]);
+    }
+
+    private static Optional<StackTraceElement> frame(Throwable thrown) {
+        return Frames.firstOfUser(origin(thrown));
+    }
+
+    /** Returns the innermost cause that passed through the user's code. For grouped assertions, that is the first one that failed. */
+    private static Throwable origin(Throwable thrown) {
+        Throwable origin = thrown;
+        Throwable next = thrown;
+        for (int depth = 0; next != null && depth < CAUSES_MAX; depth++) {
+            boolean wrapsException = origin instanceof AssertionError && !(next instanceof AssertionError);
+            origin = !wrapsException && Frames.firstOfUser(next).isPresent() ? next : origin;
+            next = next instanceof MultipleFailuresError group && group.hasFailures()
+                    ? group.getFailures().get(0)
+                    : next.getCause();
+        }
+        return origin;
+    }
+}

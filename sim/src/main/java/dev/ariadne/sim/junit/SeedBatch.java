@@ -1,0 +1,198 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.BatchReport;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+
+/** Runs all seeds of a test. The batch's own entry reports the first kind of failure, and each further kind has another entry. */
+final class SeedBatch {
+    private static final int SEEDS_NAMED = 10;
+
+    private final SeedRunner runner;
+    private final ReplayLine replay;
+    private final Diagnosis diagnosis;
+    private final String test;
+    private final int threads;
+    private final boolean keepsGoing;
+    private final List<Long> seeds;
+    private final int regressions;
+    private final boolean mustReachAll;
+
+    /** Names the shard at the beginning of the entry's name; empty if the seeds are not sharded. */
+    private final String shardPrefix;
+
+    private @Nullable Outcome outcome;
+    private boolean isStarted;
+
+    /**
+     * A finished batch.
+     *
+     * @param warmUp the extra run of the first seed, if there was one
+     * @param seedsRun the number of seeds whose results count
+     */
+    private record Outcome(
+            BatchReport report, BatchResults results, @Nullable RunResult warmUp, long seedsRun) {}
+
+    SeedBatch(SeedRunner runner, ReplayLine replay, Options options, List<Long> regressionSeeds) {
+        this.runner = runner;
+        this.replay = replay;
+        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(true));
+        test = runner.folder().test();
+        threads = options.threads();
+        keepsGoing = options.keepsGoing();
+        SimTest settings = runner.settings();
+        Optional<String> requested = options.get("sim.seeds");
+        Shard shard = options.shard();
+        mustReachAll = settings.reachAll() && requested.isEmpty() && shard.equals(Shard.ALL);
+        LinkedHashSet<Long> all = new LinkedHashSet<>(regressionSeeds);
+        all.addAll(
+                requested.isPresent()
+                        ? Seeds.parseMany("-Dsim.seeds", requested.get(), settings.from())
+                        : Seeds.count("seeds of " + test, settings.from(), settings.seeds()));
+        int begin = (int) shard.before(all.size());
+        seeds = List.copyOf(all).subList(begin, begin + (int) shard.share(all.size()));
+        regressions =
+                (int) regressionSeeds.stream().filter(seeds::contains).distinct().count();
+        shardPrefix = shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ";
+    }
+
+    TestEntry entry() {
+        String name = seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds";
+        return new TestEntry(
+                shardPrefix + (regressions == 0 ? name : name + ", " + regressions + " of them regressions"),
+                this::check);
+    }
+
+    /** Returns an entry for each kind of failure but the first. Runs the batch if JUnit did not select its entry. */
+    synchronized Stream<TestEntry> furtherFailures() {
+        if (outcome == null && (isStarted || seeds.isEmpty())) {
+            return Stream.empty(); // the batch was interrupted or rejected
+        }
+        return outcome().results().groups().stream().skip(1).map(group -> {
+            SeedFailure failure = Objects.requireNonNull(group.first().failure());
+            return new TestEntry("seed " + failure.seed() + ": " + FailureKind.headline(failure), () -> {
+                throw diagnose(group);
+            });
+        });
+    }
+
+    private synchronized Outcome outcome() {
+        if (outcome == null) {
+            isStarted = true;
+            outcome = runner.isolating(this::run);
+        }
+        return outcome;
+    }
+
+    private Outcome run() {
+        RunResult warmUp = runner.warmUp(seeds.get(0), null);
+        // If the warm-up passed, its seed runs last. Comparing those two runs then checks determinism without a third.
+        boolean isDeferred = warmUp != null && warmUp.failure() == null;
+        List<Long> order = new ArrayList<>(seeds);
+        Collections.rotate(order, isDeferred ? -1 : 0);
+        BatchResults results = new BatchResults(new SeedProgress(test, seeds.size()), seeds.get(0), keepsGoing);
+        BatchReport report = runner.runEach(order, threads, results);
+        report.failures().stream()
+                .filter(failure -> failure.hash().isEmpty())
+                .forEach(hang -> results.group(new RunResult(hang.seed(), null, new Trace(), null, hang)));
+        return new Outcome(report, results, warmUp, Math.min(seeds.size(), report.seeds() + (isDeferred ? 1 : 0)));
+    }
+
+    private void check() {
+        Assumptions.assumeFalse(seeds.isEmpty(), shardPrefix + "there are more shards than seeds");
+        Outcome done = outcome();
+        BatchResults results = done.results();
+        if (results.skipped() == seeds.size()) {
+            throw results.firstAssumption();
+        }
+        List<String> summary = summary(done);
+        runner.folder().write("report.txt", String.join("\n", summary) + "\n");
+        if (!results.groups().isEmpty()) {
+            throw diagnose(results.groups().get(0));
+        }
+        RunResult first = results.repeated();
+        RunResult warmUp = done.warmUp();
+        if (warmUp == null || !warmUp.isSameRun(first)) {
+            Nondeterminism.check(runner, first, runner.run(first.seed(), null), replay);
+        }
+        String gap = gap(done);
+        if (gap != null) {
+            summary.set(0, gap);
+            runner.folder().write("report.txt", String.join("\n", summary) + "\n");
+            throw new SimFailure(summary, null);
+        }
+        System.out.println(String.join(System.lineSeparator(), summary));
+    }
+
+    /** Returns why a batch without failures does not pass, or null if it passes. */
+    private @Nullable String gap(Outcome done) {
+        String inSeeds = " in " + Sentences.count(done.seedsRun(), "seed");
+        if (done.results().coverage().lacksFaults()) {
+            return "None of the requested faults happened" + inSeeds
+                    + ". Keep the clients busy for longer, run more seeds, or request other faults.";
+        } else if (done.report().isVacuous()) {
+            return "The test exercised nothing" + inSeeds + ": it "
+                    + (done.report().events() == 0 ? "never let simulated time pass." : "reached none of its checks.");
+        } else if (mustReachAll && !done.report().never().isEmpty()) {
+            return "The test has reachAll = true, but did not reach everything" + inSeeds + ".";
+        }
+        return null;
+    }
+
+    private SimFailure diagnose(BatchResults.Group group) {
+        Outcome done = outcome();
+        int others = done.results().groups().size() - 1;
+        String text = failed(group.seeds(), done) + (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately");
+        if (done.seedsRun() < seeds.size()) {
+            text += "; " + (seeds.size() - done.seedsRun()) + " not run";
+        }
+        return diagnosis.ofBatch(group.first(), List.of(FailureReport.field("Seeds", text)));
+    }
+
+    private List<String> summary(Outcome done) {
+        BatchReport report = done.report();
+        BatchResults results = done.results();
+        List<Long> failed = report.failures().stream().map(SeedFailure::seed).toList();
+        List<String> details = new ArrayList<>(results.coverage().lines());
+        if (results.skipped() > 0) {
+            details.add("Skipped: " + Sentences.count(results.skipped(), "seed") + " ("
+                    + results.firstAssumption().getMessage() + ")");
+        }
+        if (!report.never().isEmpty()) {
+            details.add("Never reached: " + String.join(", ", report.never()));
+        }
+        details.addAll(results.warnings());
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT,
+                "%s: %s (%s, %s, %shash %s)",
+                test,
+                failed.isEmpty()
+                        ? Sentences.count(done.seedsRun() - results.skipped(), "seed") + " passed"
+                        : failed(failed, done),
+                Sentences.count(report.events(), "event"),
+                Sentences.count(report.nanos() / 1_000_000_000, "simulated second"),
+                results.coverage().fileSystems(),
+                report.hash()));
+        details.forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
+    private static String failed(List<Long> failed, Outcome done) {
+        String names = failed.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
+        return failed.size() + " of " + done.seedsRun() + " failed: " + names + (failed.size() > SEEDS_NAMED ? ", ..." : "");
+    }
+}

@@ -1,0 +1,93 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.Batch;
+import dev.ariadne.sim.harness.BatchReport;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Runs the seeds and plans of one test method, each within the test's limits. */
+final class SeedRunner {
+    /** A traced run is slower than an untraced one. */
+    static final int TRACED_HANG_FACTOR = 10;
+
+    private final SimTest settings;
+    private final Budget budget;
+    private final Duration hang;
+    private final SimTestRun simulation;
+    private final OutputFolder folder;
+    private boolean isWarm;
+
+    SeedRunner(ExtensionContext context) {
+        settings = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SimTest.class)
+                .orElseThrow();
+        budget = new Budget(settings.eventsMax(), settings.simulatedSecondsMax() * 1_000_000_000);
+        hang = Duration.ofSeconds(settings.hangSeconds());
+        simulation = new SimTestRun(context, settings.interleaveFields());
+        folder = new OutputFolder(context);
+    }
+
+    SimTest settings() {
+        return settings;
+    }
+
+    OutputFolder folder() {
+        return folder;
+    }
+
+    /** Publishes what the runs so far have passed to their {@code TestReporter}. */
+    void publishEntries(ExtensionContext context) {
+        simulation.publishEntries(context);
+    }
+
+    /** Performs runs, and performs them again with isolated classes if they reveal that the test uses machines. */
+    <T> T isolating(Supplier<T> runs) {
+        T result = runs.get();
+        if (simulation.isolateIfNeeded()) {
+            isWarm = false;
+            result = runs.get();
+        }
+        simulation.throwIfRejected();
+        return result;
+    }
+
+    /**
+     * Performs an extra run if the test uses machines and has not run yet, and returns it. The JDK initializes some classes once for the whole
+     * JVM, so the first run can differ from all later ones.
+     */
+    @Nullable
+    RunResult warmUp(long seed, @Nullable Plan plan) {
+        return simulation.isIsolated() && !isWarm ? run(seed, plan) : null;
+    }
+
+    /** Runs a plan, or the seed if the plan is null. */
+    RunResult run(long seed, @Nullable Plan plan) {
+        return run(seed, plan, Trace.withCheckpoints(Fingerprint.EVERY), hang);
+    }
+
+    RunResult runTraced(long seed, @Nullable Plan plan, Trace trace) {
+        return run(seed, plan, trace, hang.multipliedBy(TRACED_HANG_FACTOR));
+    }
+
+    private RunResult run(long seed, @Nullable Plan plan, Trace trace, Duration limit) {
+        isWarm = true;
+        return RunResult.of(
+                seed,
+                plan,
+                trace,
+                listener -> plan == null
+                        ? Batch.runOnce(simulation, seed, budget, trace, limit, listener)
+                        : Batch.runOnce(simulation, plan, budget, trace, limit, listener));
+    }
+
+    BatchReport runEach(List<Long> seeds, int threads, Batch.Listener listener) {
+        return Batch.runEach(simulation, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, listener);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.story.MachineLogs;
+import dev.ariadne.sim.story.Page;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A run whose trace, plan, page, logs and attachments have been written to the test's folder.
+ *
+ * @param stem the name with which its files begin
+ * @param logs the names of the log files
+ */
+record TracedRun(RunResult result, Chronicle chronicle, OutputFolder folder, String stem, List<String> logs) {
+
+    /** Performs a run with a trace, and writes its files. */
+    static TracedRun of(OutputFolder folder, String stem, Function<Trace, RunResult> run) {
+        Chronicle chronicle = new Chronicle();
+        RunResult result;
+        try (TraceFile file = folder.trace(stem + ".trace")) {
+            result = run.apply(new Trace(file::add, chronicle));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<String> logs = new ArrayList<>();
+        MachineLogs.of(chronicle).forEach((machine, text) -> {
+            String name = stem + "." + machine.replaceAll("[^\\w.-]", "_") + ".log";
+            folder.write(name, text);
+            logs.add(name);
+        });
+        TracedRun traced = new TracedRun(result, chronicle, folder, stem, logs);
+        Sim sim = result.sim();
+        if (sim != null) {
+            folder.write(stem + ".plan", PlanText.write(sim.plan()));
+            sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
+            folder.write(stem + ".html", traced.page(sim));
+        }
+        return traced;
+    }
+
+    private String page(Sim sim) {
+        SeedFailure failure = result.failure();
+        Page page = new Page(
+                failure == null ? "The run passed" : FailureKind.headline(failure),
+                folder.test() + ", seed " + sim.seed() + settings(sim).map(text -> ", " + text).orElse(""),
+                chronicle);
+        page.withWarnings(sim.warnings());
+        return page.html();
+    }
+
+    /** Describes the values that the run picked, and its file system. */
+    static Optional<String> settings(Sim sim) {
+        List<String> all = new ArrayList<>();
+        if (sim.hasMachines()) {
+            all.add("file system " + sim.diskModel().label());
+        }
+        sim.plan().knobs().forEach((name, value) -> {
+            if (!name.equals(DiskModel.KNOB)) {
+                all.add(name + "=" + value);
+            }
+        });
+        return all.isEmpty() ? Optional.empty() : Optional.of(Abbreviation.middle(String.join(", ", all), 300));
+    }
+
+    /** Returns lines that point to the run's files. */
+    List<String> files() {
+        List<String> lines = new ArrayList<>();
+        if (result.sim() != null) {
+            lines.add(FailureReport.field("Page", folder.pathOf(stem + ".html")));
+        }
+        if (!logs.isEmpty()) {
+            String name = logs.size() == 1 ? logs.get(0) : stem + ".*.log";
+            lines.add(FailureReport.field("Logs", folder.pathOf(name)));
+        }
+        lines.add(FailureReport.field(
+                "Trace", folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
+        return lines;
+    }
+}

@@ -1,0 +1,186 @@
+package dev.ariadne.sim.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import com.google.common.base.Throwables;
+import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Checks how failures are grouped, shrunk and reported. */
+class FailureReportTest {
+    private static final AtomicInteger RUNS = new AtomicInteger();
+
+    @Test
+    void assertions_are_grouped_by_source_line_and_not_by_message() {
+        assertThat(messages("has_two_bugs", Map.of()))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("(seed 7,", "failed: 7, 14, 21, 28;", "1 other failure"),
+                        second -> assertThat(second).contains("(seed 10,", "failed: 10, 20, 30;"))
+                .allSatisfy(message -> assertThat(message).startsWith("Assertion failed at FailureReportTest.java:"));
+    }
+
+    @Test
+    void grouped_assertions_are_told_apart_by_their_own_lines() {
+        assertThat(messages("has_two_bugs_in_assertAll", Map.of())).hasSize(2);
+    }
+
+    @Test
+    void batch_stops_early_with_the_same_report_for_any_number_of_threads() {
+        List<String> alone = messages("fails_often", Map.of("sim.threads", "1"));
+        assertThat(RUNS).as("33 seeds and one traced replay").hasValue(34);
+        assertThat(alone).singleElement().asString().contains("11 of 33 failed: 3, 6, ", "467 not run");
+        assertThat(messages("fails_often", Map.of("sim.threads", "7"))).isEqualTo(alone);
+        assertThat(messages("fails_often", Map.of("sim.keepGoing", "")).get(0)).contains("166 of 500 failed");
+    }
+
+    @Test
+    void shrinking_keeps_the_line_of_the_assertion() {
+        assertThat(messages("fails_elsewhere_with_fewer_crashes", Map.of()).get(0))
+                .contains("too many starts", "Minimal faults (2 of 5):", "crash (kill -9) of node 1");
+    }
+
+    @Test
+    void replay_command_repeats_the_shrunk_run() {
+        String shown = messages("fails_elsewhere_with_fewer_crashes", Map.of()).get(0);
+        Map<String, String> options = new TreeMap<>();
+        Pattern.compile("-D(sim\\.\\w+)=(\\S+)")
+                .matcher(shown)
+                .results()
+                .forEach(option -> options.put(option.group(1), option.group(2)));
+        assertThat(options).containsOnlyKeys("sim.seed", "sim.faults");
+        assertThat(messages("fails_elsewhere_with_fewer_crashes", options))
+                .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+    }
+
+    @Test
+    void bad_selection_of_faults_is_reported_in_one_line() {
+        String test = "fails_elsewhere_with_fewer_crashes";
+        assertThat(messages(test, Map.of("sim.seed", "1", "sim.faults", "6")).get(0))
+                .startsWith("-Dsim.faults selects fault 6, but seed 1 has 5 faults");
+        assertThat(messages(test, Map.of("sim.seed", "1", "sim.faults", "0")).get(0))
+                .startsWith("-Dsim.faults: '0' is not the number of a fault");
+        assertThat(messages(test, Map.of("sim.faults", "1")).get(0)).contains("only together with -Dsim.seed");
+        assertThat(messages(test, Map.of("sim.threads", "0")).get(0)).contains("must be a number from 1 to 999");
+    }
+
+    @Test
+    void long_values_and_the_frames_of_tools_are_left_out() {
+        String printed = Throwables.getStackTraceAsString(
+                failures("compares_long_lists", Map.of()).get(0));
+        assertThat(printed)
+                .contains("[0, 1, 2, ... 995 more ..., 998, 999]", "1.txt has the whole message")
+                .doesNotContain("org.junit", "org.assertj", "dev.ariadne.sim.harness", "reflect", "Caused by");
+        assertThat(printed.lines()).hasSizeLessThan(25);
+        assertThat(ReplayLine.module().resolve("target/sim/FailureReportTest$Samples.compares_long_lists/1.txt"))
+                .content()
+                .contains("500,");
+    }
+
+    @Test
+    void long_message_of_a_cause_is_abbreviated_too() {
+        assertThat(Throwables.getStackTraceAsString(
+                        failures("throws_a_long_message", Map.of()).get(0)))
+                .contains("Caused by: java.lang.IllegalArgumentException: xxx")
+                .hasSizeLessThan(3_000);
+    }
+
+    private static List<String> messages(String method, Map<String, String> options) {
+        return failures(method, options).stream().map(Throwable::getMessage).toList();
+    }
+
+    private static List<Throwable> failures(String method, Map<String, String> options) {
+        RUNS.set(0);
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectMethod(Samples.class, method, Sim.class.getName()))
+                .filters(EngineFilter.includeEngines("junit-jupiter"))
+                .configurationParameter("samples", "true")
+                .configurationParameters(options)
+                .build();
+        List<Throwable> failures = new ArrayList<>();
+        LauncherFactory.create().execute(request, new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                result.getThrowable().ifPresent(failures::add);
+            }
+        });
+        return failures;
+    }
+
+    static boolean runsSamples(ExtensionContext context) {
+        return context.getConfigurationParameter("samples").isPresent();
+    }
+
+    @EnabledIf("dev.ariadne.sim.junit.FailureReportTest#runsSamples")
+    static class Samples {
+        private static void start(Sim sim) {
+            RUNS.incrementAndGet();
+            sim.start(1, host -> (from, message) -> {});
+            sim.runFor(Duration.ofMillis(1));
+        }
+
+        @SimTest(seeds = 30)
+        void has_two_bugs(Sim sim) {
+            start(sim);
+            assertThat(sim.seed() % 7).as("seed " + sim.seed()).isNotZero();
+            assertEquals(false, sim.seed() % 10 == 0, "seed " + sim.seed());
+        }
+
+        @SimTest(seeds = 6)
+        void has_two_bugs_in_assertAll(Sim sim) {
+            start(sim);
+            assertAll(
+                    () -> assertThat(sim.seed() % 2).as("the first of two").isNotZero(),
+                    () -> assertThat(sim.seed() % 3).as("the second of two").isNotZero());
+        }
+
+        @SimTest
+        void fails_often(Sim sim) {
+            start(sim);
+            assertThat(sim.seed() % 3).isNotZero();
+        }
+
+        @SimTest(seeds = 1)
+        void fails_elsewhere_with_fewer_crashes(Sim sim) {
+            start(sim);
+            sim.faults(IntStream.rangeClosed(1, 5)
+                    .mapToObj(i -> new TimedFault(i * 100_000_000L, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000)))
+                    .toList());
+            sim.runFor(Duration.ofSeconds(1));
+            int starts = sim.supervisor().process(1).incarnations();
+            assertThat(starts).as("too many starts").isLessThan(3);
+            assertThat(starts).as("too few starts").isGreaterThan(9);
+        }
+
+        @SimTest(seeds = 1)
+        void compares_long_lists(Sim sim) {
+            assertThat(IntStream.range(0, 1_000).boxed().toList()).contains(-1);
+        }
+
+        @SimTest(seeds = 1)
+        void throws_a_long_message(Sim sim) {
+            throw new IllegalStateException("outer", new IllegalArgumentException("x".repeat(100_000)));
+        }
+    }
+}
