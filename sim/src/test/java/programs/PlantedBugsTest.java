@@ -22,6 +22,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Whether some seed finds what is wrong with a program, finds it again, and none finds anything without the bug. */
 class PlantedBugsTest {
     private static final Pattern SEED = Pattern.compile("-Dsim.seed=(\\d+)");
+    private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");
     private static final Pattern HASH = Pattern.compile("hash [0-9a-f]{16}\n");
 
     @ParameterizedTest
@@ -64,7 +65,7 @@ class PlantedBugsTest {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         assertThat(run(method, Map.of()).get(0)).contains(told);
         assertThat(Thread.getAllStackTraces().keySet())
-                .filteredOn(thread -> thread.isAlive() && !thread.getName().equals("process reaper")) // the JDK's
+                .filteredOn(thread -> thread.isAlive() && !THREADS_OF_JDK.contains(thread.getName()))
                 .isSubsetOf(before);
     }
 

@@ -60,7 +60,9 @@ class TutorialTest {
         assertThat(tutorial)
                 .contains(violation.group())
                 .contains("-Dtest=RegisterTest#is_atomic -Dsim.seed=" + violation.group(1));
-        assertThat(run(test, Map.of("sim.seed", violation.group(1))).get(0)).startsWith(violation.group());
+        assertThat(blocks("text").get(0).lines().filter(line -> !line.matches("…|\\w+: .*")))
+                .allSatisfy(line -> assertThat(found).contains(line));
+        assertThat(run(test, Map.of("sim.seed", violation.group(1))).get(0)).startsWith("Check \"no way back\" failed");
         String trace = text(Path.of("target/sim/RegisterTest.is_atomic", violation.group(1) + ".trace"));
         assertThat(blocks("text").get(1).lines().filter(line -> !line.equals("…")))
                 .hasSizeGreaterThan(5)
