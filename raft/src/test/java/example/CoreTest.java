@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The core alone, with a log in memory, a network that is a queue, and no snapshots. */
+/** An example of using only the core, with an in-memory log, a queue as the network, and no snapshots. */
 class CoreTest {
     private static final Configuration VOTERS = Configuration.of(1, 2, 3);
 
@@ -40,9 +40,9 @@ class CoreTest {
         void work() {
             while (core.hasReady()) {
                 Ready ready = core.ready();
-                network.addAll(ready.messages()); // at once
+                network.addAll(ready.messages()); // may be sent immediately
                 log.append(ready.entries()); // a real log also writes ready.hardState(), and syncs
-                ready.promises().stream().filter(to -> !to.to().equals(id)).forEach(network::add); // only then
+                ready.promises().stream().filter(to -> !to.to().equals(id)).forEach(network::add); // after the sync
                 ready.committed().forEach(entry -> applied.add(entry.data().toUtf8()));
                 core.advance(ready);
             }
@@ -50,14 +50,14 @@ class CoreTest {
     }
 
     @Test
-    void three_replicas_apply_what_one_proposes() {
+    void three_nodes_apply_a_proposal() {
         List<Replica> replicas = VOTERS.voters().stream().map(Replica::new).toList();
         Replica first = replicas.get(0);
         first.core.campaign();
         settle(replicas);
         first.core.propose(Bytes.utf8("hello"));
         settle(replicas);
-        first.core.tick(); // the heartbeat says what is committed
+        first.core.tick(); // the heartbeat carries the commit index
         settle(replicas);
         assertThat(replicas).allSatisfy(replica -> assertThat(replica.applied).containsExactly("", "hello"));
     }

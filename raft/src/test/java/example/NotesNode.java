@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A replicated list of notes. All but {@link #add} and {@link #list} runs on the thread of its loop. */
+/** A replicated list of notes. All methods except {@link #add} and {@link #list} run on the loop's thread. */
 final class NotesNode implements StateMachine, NodeLoop.Node, Closeable {
     private final List<String> notes = new ArrayList<>();
     private final Map<EntryId, CompletableFuture<Void>> adding = new HashMap<>();
@@ -47,7 +47,7 @@ final class NotesNode implements StateMachine, NodeLoop.Node, Closeable {
 
     NotesNode(NodeId id, AddressBook members, Path directory, RaftNodeConfig config) throws IOException {
         loop = new NodeLoop("notes-" + id, (reason, bug) -> System.err.println(reason));
-        workers = new ThreadWorkers(loop); // writes and syncs beside the loop
+        workers = new ThreadWorkers(loop); // runs disk I/O off the loop
         disk = FileDisk.open(directory);
         if (disk.list().isEmpty()) { // the first start
             long incarnation = new SecureRandom().nextLong() >>> 1;
@@ -68,20 +68,23 @@ final class NotesNode implements StateMachine, NodeLoop.Node, Closeable {
                 }));
     }
 
-    /** Done once the note is committed and applied here. One that is lost with its leader never is: wait with a timeout. */
+    /**
+     * Completes when the note is committed and applied on this node. It never completes if a leader change loses the
+     * proposal, so wait with a timeout.
+     */
     CompletableFuture<Void> add(String note) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         loop.offer(now -> {
             if (raft.propose(now, Bytes.utf8(note)) instanceof Accepted accepted) {
                 adding.put(accepted.id(), done);
             } else {
-                done.completeExceptionally(new IOException("ask the leader, node " + raft.leader()));
+                done.completeExceptionally(new IOException("not the leader; try node " + raft.leader()));
             }
         });
         return done;
     }
 
-    /** Adds node 4, which learns before it may vote. */
+    /** Adds node 4 as a learner. */
     CompletableFuture<Void> addLearner(String address, long incarnation) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         loop.offer(now -> {
@@ -89,13 +92,13 @@ final class NotesNode implements StateMachine, NodeLoop.Node, Closeable {
             if (raft.propose(now, Transition.AUTO, Single.parseAll("l4"), added) instanceof Accepted) {
                 done.complete(null);
             } else {
-                done.completeExceptionally(new IOException("ask the leader, node " + raft.leader()));
+                done.completeExceptionally(new IOException("not the leader; try node " + raft.leader()));
             }
         });
         return done;
     }
 
-    /** A linearizable read, on any node. */
+    /** Performs a linearizable read, on any node. */
     CompletableFuture<List<String>> list() {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
         loop.offer(now -> {
@@ -109,7 +112,7 @@ final class NotesNode implements StateMachine, NodeLoop.Node, Closeable {
 
     @Override
     public void apply(Entry entry) {
-        if (!entry.data().isEmpty()) { // a new leader begins with an empty entry
+        if (!entry.data().isEmpty()) { // a new leader starts its term with an empty entry
             notes.add(entry.data().toUtf8());
         }
         CompletableFuture<Void> done = adding.remove(entry.id());

@@ -19,16 +19,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of {@code docs/raft.md} is this code, and runs. */
+/** Checks that {@code docs/raft.md} shows the code of these examples, and that the code works. */
 class NotesNodeTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```\n");
 
     @Test
-    void the_page_shows_the_code_that_is_here() throws IOException {
+    void page_shows_the_example_code() throws IOException {
         Path top = Path.of(System.getProperty("ariadne.top", ".."));
         String code = unspaced(Files.readString(top.resolve("raft/src/test/java/example/NotesNode.java")))
                 + unspaced(Files.readString(top.resolve("raft/src/test/java/example/CoreTest.java")));
@@ -42,8 +43,9 @@ class NotesNodeTest {
     }
 
     @Test
+    @Tag("live")
     @Timeout(60)
-    void three_nodes_agree_on_what_is_added(@TempDir Path directory) throws Exception {
+    void three_nodes_agree_on_the_added_notes(@TempDir Path directory) throws Exception {
         AddressBook members = AddressBook.EMPTY;
         for (int id = 1; id <= 3; id++) {
             members = members.with(NodeId.of(id), new Contact("127.0.0.1:" + freePort(), 0));
@@ -68,7 +70,7 @@ class NotesNodeTest {
         }
     }
 
-    /** The first answer of any of these; while there is no leader they are asked again. */
+    /** Returns the first successful result from any of the nodes, and retries while there is no leader. */
     private static <T> T retry(List<NotesNode> nodes, Function<NotesNode, CompletableFuture<T>> question)
             throws InterruptedException {
         while (true) {

@@ -34,7 +34,7 @@ class LaterClusterTest extends KvNodeFixture {
         start(3);
         start(1);
         start(2);
-        String known = "node 3 has the disk of another cluster that was begun with the same addresses";
+        String known = "node 3 has the disk of another cluster that was created with the same addresses";
         eventually(
                 "a healthy node names it",
                 () -> events.get(1).refusals.stream().anyMatch(line -> line.startsWith(known))

@@ -306,7 +306,7 @@ class SecureNodesTest extends KvNodeFixture {
             return ready.contains("certificate");
         });
         String line = "requests cannot be passed on to " + nodes.get(1).clients()
-                + ", since there is no secure connection: the certificate of CN=store for 127.0.0.2, elsewhere is refused:"
+                + ", since there is no secure connection: the certificate of CN=store for 127.0.0.2, elsewhere was rejected:"
                 + " No subject alternative names matching IP address 127.0.0.1 found.";
         assertThat(ask(token(null), 2, "GET", "/ready", "")).startsWith("503 " + line);
         assertThat(events.get(2).refusals)
@@ -340,8 +340,8 @@ class SecureNodesTest extends KvNodeFixture {
         assertThatThrownBy(() -> askNodeOne(theirs.signForElsewhere("node-1"), theirs))
                 .hasMessageContaining("No subject alternative names matching");
         assertThatThrownBy(() -> askNodeOne(theirs.signForElsewhere("node-1"), ours))
-                .hasMessageContaining("is refused: PKIX");
-        assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours)).hasMessageContaining("is refused: PKIX");
+                .hasMessageContaining("was rejected: PKIX");
+        assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours)).hasMessageContaining("was rejected: PKIX");
     }
 
     /** Asks as node 3 does, which takes an authority's word for what nodes show to clients. */

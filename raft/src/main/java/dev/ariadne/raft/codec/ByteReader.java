@@ -8,7 +8,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** Takes bytes apart, the counterpart of {@link ByteWriter}. Whatever the bytes are, it throws nothing but {@link CodecException}. */
+/** Decodes the values that a {@link ByteWriter} wrote. Malformed input causes only {@link CodecException}. */
 public final class ByteReader {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, BIG_ENDIAN);
@@ -23,7 +23,7 @@ public final class ByteReader {
         this(array, 0, array.length);
     }
 
-    /** Reads the bytes from {@code start} to before {@code end}; positions in errors count from the start of the array. */
+    /** Reads the bytes in {@code [start, end)}. Positions in error messages are relative to the start of the array. */
     public ByteReader(byte[] array, int start, int end) {
         Objects.checkFromToIndex(start, end, array.length);
         this.array = array;
@@ -39,7 +39,7 @@ public final class ByteReader {
         return end - position;
     }
 
-    /** An unsigned byte. */
+    /** Reads an unsigned byte. */
     public int uint8(String what) throws CodecException {
         return Byte.toUnsignedInt(array[advance(Byte.BYTES, what)]);
     }
@@ -52,7 +52,7 @@ public final class ByteReader {
         return (long) LONG.get(array, advance(Long.BYTES, what));
     }
 
-    /** A number that cannot be negative: a term, an index, a size. */
+    /** Reads a 64-bit number that must not be negative, such as a term, an index or a size. */
     public long natural(String what) throws CodecException {
         long value = int64(what);
         check(value >= 0, what, value, Long.BYTES);
@@ -65,7 +65,10 @@ public final class ByteReader {
         return value == 1;
     }
 
-    /** How many elements follow, each of at least {@code bytesEach} bytes: no more than there is room for. */
+    /**
+     * Reads an element count, and checks that the remaining input can hold that many elements of {@code bytesEach}
+     * bytes.
+     */
     public int count(String what, int bytesEach) throws CodecException {
         int value = int32(what);
         check(value >= 0 && value <= remaining() / bytesEach, what, value, Integer.BYTES);
@@ -76,12 +79,12 @@ public final class ByteReader {
         return raw(count(what, 1), what);
     }
 
-    /** All that is left. */
+    /** Reads all remaining bytes. */
     public Bytes rest() throws CodecException {
         return raw(remaining(), "rest");
     }
 
-    /** Fails where anything is left. */
+    /** Throws if any input remains. */
     public void end() throws CodecException {
         if (remaining() > 0) {
             throw new CodecException(remaining() + " bytes too many from byte " + position + " on");

@@ -6,7 +6,7 @@ import dev.ariadne.raft.log.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A growing array of bytes, the counterpart of {@link ByteReader}. */
+/** Encodes values into a growing byte array, for decoding with a {@link ByteReader}. */
 public final class ByteWriter {
     private static final int LENGTH_MAX = Integer.MAX_VALUE - 8;
 
@@ -20,7 +20,7 @@ public final class ByteWriter {
         buffer = ByteBuffer.allocate(capacity);
     }
 
-    /** How many bytes were written. */
+    /** Returns the number of bytes written. */
     public int length() {
         return buffer.position();
     }
@@ -40,13 +40,13 @@ public final class ByteWriter {
         return this;
     }
 
-    /** The bytes without their number, which the reader knows from elsewhere. */
+    /** Writes the bytes without a length prefix. The reader must know the length. */
     public ByteWriter raw(Bytes bytes) {
         bytes.putInto(reserve(bytes.length()));
         return this;
     }
 
-    /** The number of bytes, then the bytes. */
+    /** Writes the length, followed by the bytes. */
     public ByteWriter bytes(Bytes bytes) {
         return int32(bytes.length()).raw(bytes);
     }
@@ -57,17 +57,17 @@ public final class ByteWriter {
         buffer.putInt(position, value);
     }
 
-    /** Forgets what was written and keeps the room. */
+    /** Discards the contents but keeps the allocated capacity. */
     public void clear() {
         buffer.clear();
     }
 
-    /** The array behind this writer, of which the first {@link #length} bytes were written; the next write may replace it. */
+    /** Returns the backing array, whose first {@link #length} bytes are valid. The next write may replace the array. */
     public byte[] array() {
         return buffer.array();
     }
 
-    /** A view of what was written, good until the next write. */
+    /** Returns a view of the contents that is valid until the next write. */
     public ByteBuffer written() {
         return buffer.duplicate().flip();
     }

@@ -1,6 +1,6 @@
 package dev.ariadne.raft.codec;
 
-/** Bytes that are not what they should be; the message says in one line what is wrong and where. */
+/** Thrown for malformed input. The one-line message describes the problem and its position. */
 public final class CodecException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -34,24 +34,24 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Messages as frames:
+ * Encodes and decodes messages. Each message is one frame:
  *
  * <pre>
- * magic and version   4   "AR" and two bytes of version
- * length              4   of the frame after the cluster id
- * CRC-32C             4   of all other bytes of the frame
- * cluster id          8
+ * magic and version   4   "AR" and a two-byte version
+ * length              4   number of bytes after the cluster ID
+ * CRC-32C             4   covers all other bytes of the frame
+ * cluster ID          8
  * kind                1
- * message                 from, to, term, then the fields of its kind in order of declaration
+ * message                 from, to, term, then the other fields in declaration order
  * </pre>
  *
- * A frame of another cluster is refused here, so that no message ever strays into a core it was not meant for.
+ * The decoder rejects frames from other clusters, so such messages never reach the core.
  */
 public final class MessageCodec {
-    /** How many bytes {@link #frameBytes} needs to tell how long a frame is. */
+    /** The number of bytes that {@link #frameBytes} needs to determine the length of a frame. */
     public static final int PREFIX_BYTES = 8;
 
-    /** No frame is longer. */
+    /** The maximum length of a frame. */
     public static final int FRAME_BYTES_MAX = 64 << 20;
 
     private static final int MAGIC = 'A' << 24 | 'R' << 16;
@@ -75,13 +75,13 @@ public final class MessageCodec {
     private static final int READ_INDEX = 13;
     private static final int READ_INDEX_RESPONSE = 14;
 
-    /** Stored as its place in this list. */
+    /** A campaign kind is encoded as its index in this list. */
     private static final List<Campaign> CAMPAIGNS = List.of(Campaign.values());
 
     private MessageCodec() {}
 
     /**
-     * The message as one frame.
+     * Encodes a message as one frame.
      *
      * @throws IllegalArgumentException if the frame would be longer than {@link #FRAME_BYTES_MAX}
      */
@@ -91,7 +91,7 @@ public final class MessageCodec {
         return out.toByteArray();
     }
 
-    /** A guess at the length of a frame, so that one with many entries is not copied again and again as it grows. */
+    /** Estimates the length of a frame, to avoid growing the buffer repeatedly for a message with many entries. */
     private static int room(Message message) {
         long entries = message instanceof AppendEntries m
                 ? Entry.payloadSize(m.entries()) + 32L * m.entries().size()
@@ -99,18 +99,18 @@ public final class MessageCodec {
         return (int) Math.min(FRAME_BYTES_MAX, 128 + entries);
     }
 
-    /** As {@link #encode(long, Message)}, behind what was written before. */
+    /** Like {@link #encode(long, Message)}, but appends the frame to {@code out}. */
     public static void encode(long clusterId, Message message, ByteWriter out) {
         int start = out.length();
         out.int32(MAGIC | VERSION).int32(0).int32(0).int64(clusterId);
         writeMessage(out, message);
         int bytes = out.length() - start;
-        checkArgument(bytes <= FRAME_BYTES_MAX, "a message of %s bytes is too long to send", bytes);
+        checkArgument(bytes <= FRAME_BYTES_MAX, "a message of %s bytes exceeds the maximum frame size", bytes);
         out.setInt32(start + Integer.BYTES, bytes - HEADER_BYTES);
         out.setInt32(start + CRC_AT, crc(out.array(), start, bytes));
     }
 
-    /** The message in the frame that the buffer holds, which is consumed. */
+    /** Decodes the frame in the buffer, and consumes the buffer. */
     public static Message decode(long clusterId, ByteBuffer frame) throws CodecException {
         if (frame.remaining() > FRAME_BYTES_MAX) {
             throw new CodecException("a frame of " + frame.remaining() + " bytes is too long");
@@ -120,31 +120,32 @@ public final class MessageCodec {
         return decode(clusterId, copy);
     }
 
-    /** The message in the frame, which fills the whole array. */
+    /** Decodes a frame that fills the whole array. */
     public static Message decode(long clusterId, byte[] frame) throws CodecException {
         return decode(clusterId, frame, 0);
     }
 
-    /** The message in the frame, which fills the array from {@code start} on. */
+    /** Decodes a frame that extends from {@code start} to the end of the array. */
     public static Message decode(long clusterId, byte[] array, int start) throws CodecException {
         ByteReader in = new ByteReader(array, start, array.length);
         int bytes = readFrameBytes(in);
         if (bytes != array.length - start) {
-            throw new CodecException("a frame of " + bytes + " bytes cannot have " + (array.length - start));
+            throw new CodecException(
+                    "a frame of " + bytes + " bytes was announced, but the actual length is " + (array.length - start));
         }
         if (in.int32("checksum") != crc(array, start, bytes)) {
             throw new CodecException("a frame of " + bytes + " bytes does not match its checksum");
         }
         long sender = in.int64("cluster id");
         if (sender != clusterId) {
-            throw new CodecException("a frame of cluster " + sender + " came to cluster " + clusterId);
+            throw new CodecException("a frame from cluster " + sender + " was received by cluster " + clusterId);
         }
         Message message = readMessage(in);
         in.end();
         return message;
     }
 
-    /** How long the frame is that begins with these {@link #PREFIX_BYTES}: for a transport that reads a stream. */
+    /** Returns the length of a frame from its first {@link #PREFIX_BYTES} bytes, for transports that read a stream. */
     public static int frameBytes(byte[] prefix) throws CodecException {
         return readFrameBytes(new ByteReader(prefix));
     }
@@ -152,14 +153,14 @@ public final class MessageCodec {
     private static int readFrameBytes(ByteReader in) throws CodecException {
         int opening = in.int32("frame");
         if ((opening & 0xffff0000) != MAGIC) {
-            throw new CodecException("a frame cannot begin with " + Integer.toHexString(opening));
+            throw new CodecException("invalid frame magic " + Integer.toHexString(opening));
         }
         if ((opening & 0xffff) != VERSION) {
-            throw new CodecException("a frame has version " + (opening & 0xffff) + ", not " + VERSION);
+            throw new CodecException("unsupported frame version " + (opening & 0xffff) + ", expected " + VERSION);
         }
         int length = in.int32("length");
         if (length <= 0 || length > FRAME_BYTES_MAX - HEADER_BYTES) {
-            throw new CodecException("a frame cannot have length " + length);
+            throw new CodecException("invalid frame length " + length);
         }
         return HEADER_BYTES + length;
     }
@@ -208,7 +209,7 @@ public final class MessageCodec {
         }
     }
 
-    /** What nodes ask of each other besides replicating. */
+    /** Writes the messages for leadership transfer, forwarded proposals and reads. */
     private static void writeRequest(ByteWriter out, Message message) {
         if (message instanceof TimeoutNow m) {
             begin(out, TIMEOUT_NOW, m);
@@ -269,13 +270,13 @@ public final class MessageCodec {
             case PROPOSE -> new Propose(from, to, readProposals(in, term));
             case READ_INDEX -> new ReadIndex(from, to, withoutTerm(in, term).bytes("context"));
             case READ_INDEX_RESPONSE -> new ReadIndexResponse(from, to, term, in.natural("index"), in.bytes("context"));
-            default -> throw new CodecException("a message cannot be of kind " + kind);
+            default -> throw new CodecException("unknown message kind " + kind);
         };
     }
 
     private static ByteReader withoutTerm(ByteReader in, long term) throws CodecException {
         if (term != 0) {
-            throw new CodecException("a message that says nothing of terms cannot have term " + term);
+            throw new CodecException("a forwarded request must have term 0, but has term " + term);
         }
         return in;
     }
@@ -287,7 +288,7 @@ public final class MessageCodec {
             int start = in.position();
             int type = in.uint8("proposal type");
             if (type > RecordCodec.CONF_CHANGE_V2) {
-                throw new CodecException("proposal at byte " + start + " cannot be of type " + type);
+                throw new CodecException("proposal at byte " + start + " has unknown type " + type);
             }
             proposals.add(
                     type == RecordCodec.NORMAL
@@ -313,8 +314,8 @@ public final class MessageCodec {
         long size = in.natural("size");
         Bytes data = in.bytes("data");
         if (offset > size - data.length()) {
-            throw new CodecException(
-                    "a chunk of " + data.length() + " bytes at " + offset + " is beyond the file's " + size);
+            throw new CodecException("a chunk of " + data.length() + " bytes at offset " + offset
+                    + " extends beyond the file size " + size);
         }
         return new SnapshotChunk(from, to, term, snapshot, offset, size, data);
     }

@@ -15,24 +15,27 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The records that messages and files have in common. What it reads would also pass the checks of the records themselves. */
+/**
+ * Encodes and decodes the records that both messages and files contain. The decoder validates its input, so a decoded
+ * record always passes the checks in its constructor.
+ */
 public final class RecordCodec {
-    /** An entry without data: term, index, type, length. */
+    /** The size of an entry without data: term, index, type and length. */
     static final int ENTRY_BYTES_MIN = 2 * Long.BYTES + Byte.BYTES + Integer.BYTES;
 
-    /** The sign of an incarnation, which is never negative, says that the member is to vote. */
+    /** An incarnation is never negative, so its sign bit stores the {@code toVote} flag. */
     private static final long TO_VOTE = Long.MIN_VALUE;
 
     private static final int SINGLE_BYTES = Byte.BYTES + Long.BYTES;
 
-    /** A contact without an address: node, length, incarnation. */
+    /** The size of a contact with an empty address: node, length and incarnation. */
     private static final int CONTACT_BYTES_MIN = 2 * Long.BYTES + Integer.BYTES;
 
     static final int NORMAL = 0;
     private static final int CONF_CHANGE_V1 = 1;
     static final int CONF_CHANGE_V2 = 2;
 
-    /** These are stored as their places in these lists. */
+    /** Transitions and kinds are encoded as their indexes in these lists. */
     private static final List<ConfChange.Transition> TRANSITIONS = List.of(ConfChange.Transition.values());
 
     private static final List<ConfChange.Kind> KINDS = List.of(ConfChange.Kind.values());
@@ -81,7 +84,7 @@ public final class RecordCodec {
                 : new Entry(id, Bytes.EMPTY, readConfChange(in, type));
     }
 
-    /** As entries and proposals have it, with its type before it. */
+    /** Writes a membership change preceded by its type, as in entries and proposals. */
     public static void write(ByteWriter out, ConfChange change) {
         if (change instanceof ConfChange.V1 v1) {
             out.int8(CONF_CHANGE_V1).int64(v1.id());
@@ -182,7 +185,7 @@ public final class RecordCodec {
         return ids;
     }
 
-    /** The form in which a change of the membership carries contacts; empty for none. */
+    /** Encodes contacts for the context of a membership change. An empty address book is encoded as zero bytes. */
     public static Bytes encode(AddressBook addresses) {
         if (addresses.contacts().isEmpty()) {
             return Bytes.EMPTY;

@@ -1,8 +1,9 @@
 /**
- * Records to bytes and back. Numbers are big-endian and of fixed width, lists and byte strings carry a count in front, and
- * nothing is allocated by a count that the bytes at hand cannot back.
+ * The binary encoding of messages and stored records. Numbers are big-endian and have a fixed width. Lists and byte
+ * strings have a length prefix, which the decoder checks against the remaining input before it allocates memory.
  *
- * <p>The encoding is canonical: equal records give equal bytes, and bytes that decode at all encode to themselves again.
+ * <p>The encoding is canonical: equal records produce equal bytes, and re-encoding a decoded record reproduces the
+ * input.
  */
 @NullMarked
 package dev.ariadne.raft.codec;

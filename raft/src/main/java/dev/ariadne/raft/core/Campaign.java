@@ -1,10 +1,16 @@
 package dev.ariadne.raft.core;
 
-/** What a campaign is for. */
+/** The kind of a campaign. */
 public enum Campaign {
-    /** To find out whether an election could be won, before disturbing anybody with a higher term (§9.6 of the dissertation). */
+    /**
+     * A PreVote round, which checks whether the node could win an election before it disrupts the cluster with a higher
+     * term (§9.6 of the dissertation).
+     */
     PRE_ELECTION,
     ELECTION,
-    /** An election that the leader has asked for: voters do not protect it (§3.10 of the dissertation). */
+    /**
+     * An election for a leadership transfer. Voters take part even if they have a live leader (§3.10 of the
+     * dissertation).
+     */
     TRANSFER
 }

@@ -15,13 +15,13 @@ final class Election {
         this.quorum = quorum;
     }
 
-    /** Counts an answer, the first one of each voter only, and says what the votes decide now. */
+    /** Records a vote and returns the outcome so far. Only the first response of each voter counts. */
     VoteResult record(NodeId voter, boolean granted) {
         votes.putIfAbsent(voter, granted);
         return quorum.vote(votes);
     }
 
-    /** How many voters have granted, or refused, their vote. */
+    /** Returns the number of voters that granted, or rejected, the vote. */
     int count(boolean granted) {
         int count = 0;
         for (NodeId voter : quorum.voters()) {

@@ -6,11 +6,12 @@ import dev.ariadne.raft.membership.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica must not forget (figure 2, "persistent state").
+ * The state that a node must persist (figure 2, "persistent state").
  *
- * @param term latest term seen
- * @param vote whom it voted for in that term
- * @param commit highest index known committed; may lag after a crash, since it can be learned again
+ * @param term the latest term that the node has seen
+ * @param vote the candidate that it voted for in that term, or null
+ * @param commit the highest index known to be committed. It may be stale after a crash, because the node can learn it
+ *     again.
  */
 public record HardState(long term, @Nullable NodeId vote, long commit) {
     public static final HardState INITIAL = new HardState(0, null, 0);

@@ -2,7 +2,10 @@ package dev.ariadne.raft.core;
 
 import static com.google.common.base.Verify.verify;
 
-/** The window of a leader's unanswered messages to one follower: a ring of the last index and the bytes of each. */
+/**
+ * The window of unacknowledged messages from the leader to one follower: a ring buffer with the last index and the size
+ * of each message.
+ */
 final class Inflights {
     private final int messagesMax;
     private final long bytesMax;
@@ -47,7 +50,7 @@ final class Inflights {
         start = 0;
     }
 
-    /** Forgets the messages that an acknowledgement up to {@code index} answers. */
+    /** Frees the messages that are covered by an acknowledgement up to {@code index}. */
     void freeUpTo(long index) {
         while (count > 0 && lastIndexes[start] <= index) {
             bytes -= sizes[start];

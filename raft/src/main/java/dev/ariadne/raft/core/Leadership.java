@@ -29,8 +29,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One leader's term: what it knows of its followers, what it sends them, what it commits, and what it has promised to readers and
- * to a successor. It begins when an election is won and is thrown away when the replica steps down; {@link Raft} decides both.
+ * The state and behaviour of a leader for one term: follower progress, replication, commitment, pending reads and
+ * leadership transfer. {@link Raft} creates an instance when the node wins an election, and discards it when the node
+ * steps down.
  */
 final class Leadership {
     private final RaftConfig config;
@@ -41,36 +42,40 @@ final class Leadership {
     private final Consumer<RaftEvent> events;
     private Configuration configuration;
 
-    /** That of {@link #configuration}. */
+    /** The quorum rule of {@link #configuration}. */
     private JointConfig quorum;
 
-    /** What is known of every member's log, this replica included. */
+    /** The replication progress of every member, including this node. */
     private final Map<NodeId, Progress> progress = new TreeMap<>();
 
-    /** The last change of the membership in the log is at or before this index; another one waits until it is applied. */
+    /**
+     * The last membership change in the log is at or before this index. No new change is accepted until it is applied.
+     */
     private long pendingChangeIndex;
 
-    /** To whom it is handing over. */
+    /** The target of the leadership transfer in progress, or null. */
     private @Nullable NodeId transferee;
 
-    /** Whether the log, the commit index or what is known of a follower has changed since entries and commit index were last sent. */
+    /** Whether the log, the commit index or a follower's progress has changed since entries were last sent. */
     private boolean sendDue;
 
-    /** This replica has promised itself, in this term, to hold the log up to here. */
+    /** The highest index for which this leader has queued an acknowledgement to itself in this term. */
     private long promised;
 
-    /** Payload in the end of the log that is not committed. */
+    /** Payload size of the uncommitted tail of the log. */
     private long uncommittedBytes;
 
     private final ReadQueue reads = new ReadQueue();
     private final Lease lease;
 
-    /** Reads that came before anything of this term was committed: what is committed is not known yet (§8). */
+    /**
+     * Reads that arrived before an entry of this term was committed. Until then, the commit index may be stale (§8).
+     */
     private final List<ReadQueue.Pending> earlyReads = new ArrayList<>();
 
     private int heartbeatElapsed;
 
-    /** Ticks since the quorum was last checked, or a transfer begun. */
+    /** Ticks since the last quorum check or the start of a leadership transfer. */
     private int electionElapsed;
 
     /** Ticks since the term began. */
@@ -100,11 +105,12 @@ final class Leadership {
         own.acknowledged(log.lastIndex());
         own.becomeReplicate();
         own.setActive(true);
-        // There may be one in the log; nobody has to look, if a new one waits until all of it is applied.
+        // The log may contain an unapplied membership change. Delaying new changes until the whole log is applied
+        // avoids scanning for one.
         pendingChangeIndex = log.lastIndex();
     }
 
-    /** An entry of its own lets a new leader commit what earlier leaders left behind (§5.4.2, §8). */
+    /** Appends a no-op entry, which lets the new leader commit the entries of earlier terms (§5.4.2, §8). */
     void begin() {
         append(List.of(Proposal.EMPTY.entry(term, log.lastIndex() + 1)));
         replicate();
@@ -112,7 +118,7 @@ final class Leadership {
 
     // ---- time
 
-    /** Returns false if the leader has to step down: it has not heard of a quorum for an election timeout. */
+    /** Returns false if the leader must step down because it has not heard from a quorum for an election timeout. */
     boolean tick() {
         ticks++;
         heartbeatElapsed++;
@@ -121,7 +127,7 @@ final class Leadership {
             if (config.checkQuorum() && !quorumIsActive()) {
                 return false;
             }
-            transferee = null; // it had an election timeout to take over
+            transferee = null; // abort a transfer that has taken an election timeout
         }
         if (heartbeatElapsed >= config.heartbeatTicks()) {
             heartbeatElapsed = 0;
@@ -140,7 +146,7 @@ final class Leadership {
     private void broadcastHeartbeat() {
         progress.forEach((to, peer) -> {
             if (!to.equals(id)) {
-                // A follower that diverges beyond match must not commit its own entries on our word.
+                // The follower's log may diverge after match, so it must not commit beyond that index.
                 long commit = Math.min(peer.match(), log.commit());
                 out.send(new Heartbeat(id, to, term, commit, reads.ticket(), ticks));
                 peer.sentCommit(commit);
@@ -171,7 +177,7 @@ final class Leadership {
         return new ProposeResult.Accepted(log.last());
     }
 
-    /** A change of the membership that cannot be carried out becomes an entry without effect, so that its proposer hears of it. */
+    /** Replaces an invalid membership change with a no-op entry, so that the proposer still sees its entry applied. */
     private Proposal checkChange(Proposal proposal, long index) {
         ConfChange change = proposal.change();
         if (change == null) {
@@ -199,15 +205,15 @@ final class Leadership {
             return "not in joint state; refusing empty conf change";
         }
         try {
-            Changer.apply(configuration, change); // which will still hold when it is this change's turn
+            Changer.apply(configuration, change); // the configuration stays the same until this change is applied
             return null;
         } catch (ConfChangeException e) {
-            return e.getMessage(); // applying it would stop every replica
+            return e.getMessage(); // applying it would stop every node
         }
     }
 
     private boolean append(List<Entry> entries) {
-        // What is empty is always let in, and so is the first, however large.
+        // Empty entries are always accepted. So is a proposal of any size if nothing is uncommitted.
         long payload = Entry.payloadSize(entries);
         if (uncommittedBytes > 0 && payload > 0 && payload > config.limits().uncommittedBytes() - uncommittedBytes) {
             return false;
@@ -218,7 +224,7 @@ final class Leadership {
         return true;
     }
 
-    // ---- answers of followers
+    // ---- follower responses
 
     void handle(AppendEntriesResponse m) {
         Progress peer = progress.get(m.from());
@@ -260,8 +266,9 @@ final class Leadership {
     }
 
     /**
-     * Whether a follower that holds no more than is known agrees with a probe. While there are entries to probe with, such an answer is a
-     * late one; to open the window for each of those would send a window of messages for each message of a window.
+     * Whether the response accepts an empty probe without advancing the match index. If there are entries to probe
+     * with, a response that does not advance the match index is stale. Opening the window for each stale response would
+     * send a full window of messages for every message of the previous window.
      */
     private boolean isAnswerToEmptyProbe(AppendEntriesResponse m, Progress peer) {
         return peer.state() == ProgressState.PROBE && peer.match() == m.index() && peer.next() > log.lastIndex();
@@ -285,7 +292,7 @@ final class Leadership {
             return;
         }
         peer.setActive(true);
-        // A message may have been lost: whoever is alive but behind is asked again.
+        // A message may have been lost, so send again to a follower that is alive but behind.
         peer.resume();
         if (peer.match() < log.lastIndex() || peer.state() == ProgressState.PROBE) {
             sendAppend(m.from(), peer, true);
@@ -298,7 +305,7 @@ final class Leadership {
 
     // ---- replication
 
-    /** Everybody is to have what is in the log, and to know what is committed. */
+    /** Schedules sending the new entries and the commit index to all members. */
     private void replicate() {
         progress.forEach((to, peer) -> peer.setDue());
         noteDue();
@@ -311,7 +318,7 @@ final class Leadership {
         }
     }
 
-    /** Sends at once, or with the next work order, together with what else comes up until then. */
+    /** Sends immediately or, if appends are coalesced, with the next {@link Ready}. */
     private void noteDue() {
         sendDue = true;
         if (!config.coalesceAppends()) {
@@ -323,7 +330,7 @@ final class Leadership {
         return sendDue;
     }
 
-    /** Sends what is due; to this replica itself, the promise that it holds its own entries. */
+    /** Sends the scheduled appends, and queues this leader's acknowledgement of its own entries. */
     void sendDue() {
         if (!sendDue) {
             return;
@@ -340,7 +347,9 @@ final class Leadership {
         });
     }
 
-    /** Sends entries until the log's end or a full window, or at least the commit index. */
+    /**
+     * Sends entries until the end of the log or until the window is full. Without entries, sends a new commit index.
+     */
     private void catchUp(NodeId to, Progress peer) {
         boolean sent = false;
         while (sendAppend(to, peer, false)) {
@@ -352,10 +361,11 @@ final class Leadership {
     }
 
     /**
-     * Sends one message of entries from the follower's next on, or the snapshot if those are gone. Returns whether anything was
-     * sent.
+     * Sends one AppendEntries that starts at the follower's next index, or a snapshot if those entries were compacted.
+     * Returns whether a message was sent.
      *
-     * @param evenIfEmpty a message without entries still carries the commit index, and asks a silent follower to answer
+     * @param evenIfEmpty whether to send a message without entries, which still carries the commit index and makes the
+     *     follower respond
      */
     private boolean sendAppend(NodeId to, Progress peer, boolean evenIfEmpty) {
         if (peer.isPaused()) {
@@ -376,7 +386,7 @@ final class Leadership {
         return true;
     }
 
-    /** Who was not heard lately would only make the snapshot wait. */
+    /** Sends the snapshot only to a recently active follower. A transfer to an inactive one would only stall. */
     private boolean sendSnapshot(NodeId to, Progress peer) {
         if (!peer.isActive()) {
             return false;
@@ -389,7 +399,10 @@ final class Leadership {
         return true;
     }
 
-    /** Commits what a quorum has, if it is of this term; what is older follows with it (§5.4.2, figure 8). */
+    /**
+     * Commits the highest index that a quorum has stored, if that entry is from the current term. Entries from earlier
+     * terms are committed indirectly (§5.4.2, figure 8).
+     */
     private boolean advanceCommit() {
         long index = quorum.committedIndex(voter -> {
             Progress peer = progress.get(voter);
@@ -408,19 +421,20 @@ final class Leadership {
 
     // ---- reads
 
-    /** Finds out what a read has to wait for, now or once a quorum has confirmed this leadership. */
+    /** Determines the read index, either immediately or after a quorum has confirmed that this node is the leader. */
     void read(ReadQueue.Pending read) {
         read(read, config.readOption() == ReadOption.LEASE);
     }
 
-    /** The same for a read for which a lease will do. */
+    /** Like {@link #read(ReadQueue.Pending)}, for a read that may be served under the lease. */
     void readUnderLease(ReadQueue.Pending read) {
         read(read, config.readOption() != ReadOption.SAFE);
     }
 
     private void read(ReadQueue.Pending read, boolean underLease) {
         if (log.termAt(log.commit()) != term) {
-            earlyReads.add(read); // also with one voter: a crash may have made it forget what was committed
+            // Even a single voter must wait, because a crash may have lost its latest commit index.
+            earlyReads.add(read);
         } else if (quorum.voters().equals(List.of(id))) {
             answer(read, log.commit());
         } else if (underLease && lease.holds(ticks, id, quorum)) {
@@ -439,36 +453,37 @@ final class Leadership {
         }
     }
 
-    // ---- who is there
+    // ---- roll calls
 
     /**
-     * Asks all members whether they are there. A call is a read that nobody waits for, so that answers to earlier heartbeats do not count.
+     * Starts a roll call, which checks which members are reachable. A roll call is implemented as a read without a
+     * reader, so that responses to earlier heartbeats do not count.
      *
-     * @param context of that read
-     * @return names the call in {@link #present}
+     * @param context the context of that read
+     * @return the ID of the roll call, for {@link #present}
      */
     long callRoll(Bytes context) {
         reads.add(new ReadQueue.Pending(id, context, log.commit()));
         long call = reads.ticket();
         broadcastHeartbeat();
         reads.acknowledge(id, call, id, quorum)
-                .forEach(read -> answer(read, read.index())); // with one voter it is over
+                .forEach(read -> answer(read, read.index())); // a single voter completes it immediately
         return call;
     }
 
-    /** Who has answered a call, or a later one; this replica does at once. */
+    /** Returns the members that responded to this roll call or a later one. The leader is always included. */
     List<NodeId> present(long call) {
         return progress.keySet().stream()
                 .filter(peer -> reads.hasAcknowledged(peer, call))
                 .toList();
     }
 
-    /** Whether a change of the membership may be under way, so that another one would have no effect. */
+    /** Whether a membership change may be in progress, in which case a new change would have no effect. */
     boolean isChanging() {
         return pendingChangeIndex > log.applied() || configuration.isJoint();
     }
 
-    // ---- handing over
+    // ---- leadership transfer
 
     void transferTo(NodeId to) {
         Progress peer = progress.get(to);
@@ -480,7 +495,7 @@ final class Leadership {
             return;
         }
         events.accept(new RaftEvent.TransferStarted(term, to));
-        electionElapsed = 0; // it has an election timeout to take over
+        electionElapsed = 0; // the transferee has one election timeout to take over
         transferee = to;
         if (peer.match() == log.lastIndex()) {
             sendTimeoutNow(to, true);
@@ -502,14 +517,14 @@ final class Leadership {
 
     // ---- membership
 
-    /** Another configuration holds from now on. Returns false if the leader has to step down: it is no voter of it. */
+    /** Switches to a new configuration. Returns false if the leader must step down because it is no longer a voter. */
     boolean switchTo(Configuration next, List<NodeId> added, List<NodeId> removed) {
         configuration = next;
         quorum = next.quorum();
         removed.forEach(progress::remove);
         for (NodeId member : added) {
             Progress fresh = new Progress(0, Math.max(log.lastIndex(), 1), config.limits());
-            fresh.setActive(true); // or a new member would make the leader step down at once
+            fresh.setActive(true); // otherwise CheckQuorum could fail before the new member responds
             progress.put(member, fresh);
         }
         if (!next.isVoter(id)) {
@@ -523,7 +538,7 @@ final class Leadership {
         return true;
     }
 
-    /** A joint configuration that was entered to be left is left by whoever leads when it is applied. */
+    /** Proposes to leave a joint configuration that has {@code autoLeave} set, once that configuration is applied. */
     void leaveJointIfDue() {
         if (!configuration.autoLeave() || log.applied() < pendingChangeIndex) {
             return;
@@ -533,14 +548,14 @@ final class Leadership {
         }
     }
 
-    /** Entries were applied, and no longer count as uncommitted. */
+    /** Releases applied entries from the limit on uncommitted bytes. */
     void applied(List<Entry> entries) {
         uncommittedBytes = Math.max(0, uncommittedBytes - Entry.payloadSize(entries));
     }
 
     // ---- reports
 
-    /** A snapshot was delivered, or could not be; either way the follower is probed again. */
+    /** Handles the outcome of a snapshot transfer. The follower is probed again after both success and failure. */
     void reportSnapshot(NodeId to, boolean delivered) {
         Progress peer = progress.get(to);
         if (peer != null && peer.state() == ProgressState.SNAPSHOT) {
@@ -549,11 +564,13 @@ final class Leadership {
             }
             peer.becomeProbe();
             events.accept(new RaftEvent.SnapshotReported(to, delivered, peer.view()));
-            peer.pause(); // the acknowledgement or the next heartbeat's answer sets it going
+            peer.pause(); // the acknowledgement or the next heartbeat response resumes it
         }
     }
 
-    /** Messages to this follower are being lost: find out where it stands before streaming on. */
+    /**
+     * Handles a report that messages to a follower are being lost: probes the follower before streaming more entries.
+     */
     void reportUnreachable(NodeId to) {
         Progress peer = progress.get(to);
         if (peer != null) {

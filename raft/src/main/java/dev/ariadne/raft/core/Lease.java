@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How long a leader may be sure that nobody else leads. Who has answered a heartbeat votes for nobody else for an election timeout
- * from when it arrived, so the lease runs from when the last heartbeat that a quorum has answered was <em>sent</em>, less what
- * clocks may differ, and less a tick: the first of a follower's may come at once. (etcd's lease runs from the last check of activity,
- * and an isolated leader serves for almost two timeouts.)
+ * The leader lease: the period in which no other node can have become leader.
+ *
+ * <p>A follower that responds to a heartbeat does not vote for another node for one election timeout after the
+ * heartbeat arrived. The lease therefore starts when the last heartbeat that a quorum acknowledged was <em>sent</em>.
+ * It lasts for an election timeout minus the allowed clock drift, minus one tick because a follower's first tick may
+ * come immediately. In etcd the lease starts at the last quorum check, so an isolated leader serves reads for almost
+ * two election timeouts.
  */
 final class Lease {
     private final long ticks;
@@ -20,12 +23,12 @@ final class Lease {
         ticks = (long) config.electionTicks() - 1 - config.leaseDriftTicks();
     }
 
-    /** A follower has answered the heartbeat that was sent at this tick. */
+    /** Records that a follower acknowledged the heartbeat that was sent at tick {@code sent}. */
     void answered(NodeId from, long sent) {
         answered.merge(from, sent, Math::max);
     }
 
-    /** The leader has asked another to campaign, which no lease holds back. */
+    /** Revokes the lease when the leader sends TimeoutNow, because voters do not honour the lease in that election. */
     void giveUp() {
         given = true;
     }

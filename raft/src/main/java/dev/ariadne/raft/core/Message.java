@@ -7,10 +7,7 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 
-/**
- * What replicas say to each other. A message carries its sender's term, which is how terms spread (§5.1), except where it says
- * otherwise.
- */
+/** A message between Raft nodes. Unless documented otherwise, it carries the current term of its sender (§5.1). */
 public sealed interface Message {
     NodeId from();
 
@@ -18,16 +15,16 @@ public sealed interface Message {
 
     long term();
 
-    /** Whether this answers a message; such are believed of members only. */
+    /** Whether this message is a response. Responses are accepted only from members. */
     default boolean isResponse() {
         return false;
     }
 
     /**
-     * A candidate asks for a vote.
+     * A candidate's request for a vote or a pre-vote.
      *
-     * @param term in which it would lead: before the election itself that is one more than its own
-     * @param last the end of its log (§5.4.1)
+     * @param term the term in which the candidate would lead; for a pre-vote, its current term plus one
+     * @param last the last entry in the candidate's log (§5.4.1)
      */
     record RequestVote(NodeId from, NodeId to, long term, EntryId last, Campaign campaign) implements Message {
         public boolean isPreVote() {
@@ -36,15 +33,16 @@ public sealed interface Message {
     }
 
     /**
-     * A voter's answer.
+     * The response to a {@link RequestVote}.
      *
-     * @param term that of the request if granted, else the voter's own
-     * @param committed the last entry that the voter knows to be committed if it refuses, else {@link EntryId#ZERO}. A candidate that
-     *     has not heard of it may count by a configuration which has been left, whose voters may all refuse it for ever
+     * @param term the term of the request if the vote is granted, otherwise the voter's term
+     * @param committed in a rejection, the last entry that the voter knows to be committed; otherwise
+     *     {@link EntryId#ZERO}. Without this information, a candidate could keep counting votes in an obsolete
+     *     configuration whose voters always reject it.
      */
     record RequestVoteResponse(NodeId from, NodeId to, long term, boolean preVote, boolean granted, EntryId committed)
             implements Message {
-        /** One that tells nothing but the vote. */
+        /** Creates a response without commit information. */
         public RequestVoteResponse(NodeId from, NodeId to, long term, boolean preVote, boolean granted) {
             this(from, to, term, preVote, granted, EntryId.ZERO);
         }
@@ -55,7 +53,7 @@ public sealed interface Message {
         }
     }
 
-    /** The leader replicates {@code entries}, which follow {@code prev}; none of them is a probe (§5.3). */
+    /** Replicates {@code entries}, which follow {@code prev} in the leader's log (§5.3). An empty list is a probe. */
     record AppendEntries(NodeId from, NodeId to, long term, EntryId prev, List<Entry> entries, long commit)
             implements Message {
         public AppendEntries {
@@ -64,10 +62,11 @@ public sealed interface Message {
     }
 
     /**
-     * The answer to {@link AppendEntries} or {@link InstallSnapshot}.
+     * The response to {@link AppendEntries} or {@link InstallSnapshot}.
      *
-     * @param index accepted: the follower's log equals the leader's up to here; rejected: the index it could not match
-     * @param hint rejected: the highest entry of the follower that may match; accepted: {@link EntryId#ZERO}
+     * @param index if accepted, the index up to which the follower's log matches the leader's; if rejected, the index
+     *     that did not match
+     * @param hint if rejected, the last entry of the follower that may match; if accepted, {@link EntryId#ZERO}
      */
     record AppendEntriesResponse(NodeId from, NodeId to, long term, boolean accepted, long index, EntryId hint)
             implements Message {
@@ -78,15 +77,15 @@ public sealed interface Message {
     }
 
     /**
-     * The leader is alive.
+     * A heartbeat from the leader.
      *
-     * @param commit never exceeds what the leader knows the follower to have
-     * @param ticket how many reads of this term the answer confirms; zero for none
-     * @param sent by the leader's count of ticks; means nothing to the follower
+     * @param commit the commit index, capped at the follower's match index
+     * @param ticket the number of reads in this term that the response confirms; zero if no read is pending
+     * @param sent the leader's tick count when it sent the heartbeat; the follower only echoes it
      */
     record Heartbeat(NodeId from, NodeId to, long term, long commit, long ticket, long sent) implements Message {}
 
-    /** @param ticket that of the heartbeat, like {@code sent} */
+    /** The response to a {@link Heartbeat}. It echoes {@code ticket} and {@code sent}. */
     record HeartbeatResponse(NodeId from, NodeId to, long term, long ticket, long sent) implements Message {
         @Override
         public boolean isResponse() {
@@ -94,16 +93,16 @@ public sealed interface Message {
         }
     }
 
-    /** The leader's log no longer reaches back to what the follower lacks: the whole state instead (§7). */
+    /** Sends a snapshot to a follower that needs entries which the leader has already compacted (§7). */
     record InstallSnapshot(NodeId from, NodeId to, long term, Snapshot snapshot) implements Message {}
 
-    /** The leader wants the receiver to campaign at once (§3.10 of the dissertation). */
+    /** Makes the receiver start an election immediately, for a leadership transfer (§3.10 of the dissertation). */
     record TimeoutNow(NodeId from, NodeId to, long term) implements Message {}
 
-    /** A follower passes on the wish that {@code transferee} should lead. */
+    /** A request to transfer leadership to {@code transferee}, forwarded by a follower. */
     record TransferLeadership(NodeId from, NodeId to, long term, NodeId transferee) implements Message {}
 
-    /** A follower passes on proposals; they say nothing of terms, so the term is zero. */
+    /** Proposals forwarded by a follower. They do not belong to a term, so the term is zero. */
     record Propose(NodeId from, NodeId to, List<Proposal> proposals) implements Message {
         public Propose {
             proposals = List.copyOf(proposals);
@@ -115,7 +114,7 @@ public sealed interface Message {
         }
     }
 
-    /** A follower asks what a linearizable read has to wait for; the term is zero. */
+    /** A follower's request for the read index of a linearizable read. The term is zero. */
     record ReadIndex(NodeId from, NodeId to, Bytes context) implements Message {
         @Override
         public long term() {
@@ -123,7 +122,11 @@ public sealed interface Message {
         }
     }
 
-    /** @param index the read sees all that was completed before it, once this entry is applied */
+    /**
+     * The response to a {@link ReadIndex}.
+     *
+     * @param index the read index. Once this entry is applied, the read sees every operation that completed before it.
+     */
     record ReadIndexResponse(NodeId from, NodeId to, long term, long index, Bytes context) implements Message {
         @Override
         public boolean isResponse() {
@@ -132,16 +135,16 @@ public sealed interface Message {
     }
 
     /**
-     * A piece of a snapshot file on its way; {@code node} takes the file apart and puts it together again, the core never
-     * sees this.
+     * A chunk of a snapshot file. The {@code node} package splits and reassembles the file; the core never sees this
+     * message.
      *
-     * @param offset of the first byte of {@code data} in the file
-     * @param size of the whole file, in bytes
+     * @param offset the position of the first byte of {@code data} in the file
+     * @param size the size of the whole file, in bytes
      */
     record SnapshotChunk(NodeId from, NodeId to, long term, Snapshot snapshot, long offset, long size, Bytes data)
             implements Message {}
 
-    /** How many bytes of the file the follower holds, of {@code size} in all; the next chunk begins there. */
+    /** Reports that the follower has {@code received} of the file's {@code size} bytes. The next chunk starts there. */
     record SnapshotChunkResponse(NodeId from, NodeId to, long term, EntryId last, long received, long size)
             implements Message {
         @Override

@@ -5,23 +5,23 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What gathers in a core until its owner takes it with the next work order. */
+/** Buffers the output of the core until the application collects it in the next {@link Ready}. */
 final class Outputs {
     private final List<Message> messages = new ArrayList<>();
     private final List<Message> promises = new ArrayList<>();
     private final List<ReadState> reads = new ArrayList<>();
 
-    /** For what promises nothing that a crash could take back. */
+    /** Queues a message that does not depend on durable state, and may be sent immediately. */
     void send(Message message) {
         messages.add(message);
     }
 
-    /** For what holds only once everything handed out so far is durable. */
+    /** Queues a message that may be sent only after all state handed out so far is durable. */
     void promise(Message message) {
         promises.add(message);
     }
 
-    /** Promises that this replica holds the entries up to an index as its leader does. */
+    /** Queues an acknowledgement that this node's log matches the leader's up to {@code index}. */
     void accept(NodeId self, NodeId to, long term, long index) {
         promise(new Message.AppendEntriesResponse(self, to, term, true, index, EntryId.ZERO));
     }

@@ -4,30 +4,35 @@ import static com.google.common.base.Verify.verify;
 
 import dev.ariadne.raft.core.RaftConfig.Limits;
 
-/** What a leader knows of one follower's log, and how it sends to it (§5.3; etcd's probe, replicate and snapshot states). */
+/**
+ * The leader's view of one follower's log, and its flow control state (§5.3; etcd's probe, replicate and snapshot
+ * states).
+ */
 final class Progress {
     private final Inflights inflights;
     private ProgressState state = ProgressState.PROBE;
 
-    /** The logs are known equal up to here. Invariant: {@code match < next}; never falls within a leadership. */
+    /**
+     * The logs are known to match up to this index. It never decreases within a term. Invariant: {@code match < next}.
+     */
     private long match;
 
-    /** The first entry to send next. */
+    /** The index of the next entry to send. */
     private long next;
 
-    /** Whether to wait for an answer: a probe is out, or the window is full. */
+    /** Whether sending waits for a response, because a probe is in flight or the window is full. */
     private boolean paused;
 
-    /** In {@link ProgressState#SNAPSHOT}, the last index of the snapshot; else zero. */
+    /** The last index of the snapshot in state {@link ProgressState#SNAPSHOT}, otherwise zero. */
     private long pendingSnapshot;
 
-    /** The highest commit index that was sent. Invariant: {@code sentCommit < next} as far as the follower can use it. */
+    /** The highest commit index sent. The follower can use it only up to {@code next - 1}. */
     private long sentCommit;
 
-    /** Whether entries or the commit index are to be sent, as far as the follower can take them now. */
+    /** Whether entries or the commit index are scheduled for sending, subject to flow control. */
     private boolean due;
 
-    /** Whether the follower was heard since activity was last checked. */
+    /** Whether the follower has responded since the last quorum check. */
     private boolean active;
 
     Progress(long match, long next, Limits limits) {
@@ -66,7 +71,6 @@ final class Progress {
         return was;
     }
 
-    /** As others may see it. */
     ProgressView view() {
         return new ProgressView(
                 state, match, next, isPaused(), pendingSnapshot, active, inflights.count(), inflights.isFull());
@@ -98,7 +102,7 @@ final class Progress {
         sentCommit = snapshotIndex;
     }
 
-    /** The transfer failed: nothing of the snapshot arrived. */
+    /** Records that the snapshot transfer failed, so the follower has none of the snapshot. */
     void snapshotFailed() {
         pendingSnapshot = 0;
     }
@@ -107,7 +111,9 @@ final class Progress {
         return paused || state == ProgressState.SNAPSHOT;
     }
 
-    /** Whether a message may carry entries; with a full window only an empty one goes out, to find out what got lost. */
+    /**
+     * Whether a message may carry entries. With a full window, only an empty message is sent, to detect lost messages.
+     */
     boolean admitsEntries() {
         return state != ProgressState.REPLICATE || !inflights.isFull();
     }
@@ -120,7 +126,7 @@ final class Progress {
         paused = false;
     }
 
-    /** Takes note of a message that was sent with {@code count} entries, {@code bytes} of payload in all. */
+    /** Records a sent message with {@code count} entries and a total payload of {@code bytes}. */
     void sent(int count, long bytes, long commit) {
         verify(state != ProgressState.SNAPSHOT, "sent entries while a snapshot is on its way");
         if (state == ProgressState.REPLICATE) {
@@ -139,12 +145,12 @@ final class Progress {
         sentCommit = commit;
     }
 
-    /** Whether the follower could commit more if it were told this commit index. */
+    /** Whether sending this commit index would let the follower commit more entries. */
     boolean canUseCommit(long commit) {
         return commit > sentCommit && sentCommit < next - 1;
     }
 
-    /** The follower's log equals ours up to {@code index}. Returns whether that is news. */
+    /** Records that the follower's log matches up to {@code index}. Returns whether the match index advanced. */
     boolean acknowledged(long index) {
         if (index <= match) {
             return false;
@@ -155,14 +161,14 @@ final class Progress {
         return true;
     }
 
-    /** Forgets what an acknowledgement up to {@code index} answers. */
+    /** Frees the in-flight messages that are covered by an acknowledgement up to {@code index}. */
     void free(long index) {
         inflights.freeUpTo(index);
     }
 
     /**
-     * The follower could not match entry {@code rejected} and suggests {@code hint}. Returns whether this is an answer to what was
-     * last sent; a late one must not move {@link #next} back.
+     * Handles a rejection of index {@code rejected}, for which the follower suggests {@code hint}. Returns false if the
+     * rejection is stale, in which case it must not move {@link #next} back.
      */
     boolean rejected(long rejected, long hint) {
         if (state == ProgressState.REPLICATE) {

@@ -1,11 +1,11 @@
 package dev.ariadne.raft.core;
 
-/** How a leader sends to a follower. */
+/** The mode in which the leader replicates to a follower. */
 public enum ProgressState {
-    /** Where the logs agree is unknown: one message, then wait. */
+    /** The follower's last matching index is unknown. The leader sends one message and waits for the response. */
     PROBE,
-    /** They agree: stream, moving ahead of the answers. */
+    /** The logs match. The leader streams entries without waiting for responses. */
     REPLICATE,
-    /** A snapshot is on its way: send nothing. */
+    /** A snapshot is in flight. The leader sends no entries. */
     SNAPSHOT
 }

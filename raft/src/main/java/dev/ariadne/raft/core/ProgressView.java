@@ -1,15 +1,15 @@
 package dev.ariadne.raft.core;
 
 /**
- * What a leader knows of one follower, at one moment.
+ * An immutable copy of the leader's replication state for one follower.
  *
- * @param match the logs are known equal up to here
- * @param next the first entry to send next
- * @param paused whether nothing is sent until an answer comes
- * @param pendingSnapshot the last index of the snapshot on its way; zero if none is
- * @param active whether it was heard since activity was last checked
- * @param inflight messages with entries that are unanswered
- * @param full whether no more of them are sent
+ * @param match the index up to which the logs are known to match
+ * @param next the index of the next entry to send
+ * @param paused whether the leader waits for a response before it sends more
+ * @param pendingSnapshot the last index of the snapshot in flight, or zero
+ * @param active whether the follower has responded since the last quorum check
+ * @param inflight the number of unacknowledged messages with entries
+ * @param full whether the window of in-flight messages is full
  */
 public record ProgressView(
         ProgressState state,

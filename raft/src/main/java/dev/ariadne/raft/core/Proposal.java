@@ -9,16 +9,16 @@ import dev.ariadne.raft.membership.ConfChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to become an entry: data for the state machine, or a change of the membership.
+ * A proposed log entry: either data for the state machine or a membership change.
  *
- * @param change of the membership; null for data
+ * @param change the membership change; null for data
  */
 public record Proposal(Bytes data, @Nullable ConfChange change) {
-    /** What takes the place of a proposal that cannot be carried out. */
+    /** The no-op proposal, which also replaces an invalid membership change. */
     static final Proposal EMPTY = of(Bytes.EMPTY);
 
     public Proposal {
-        checkArgument(change == null || data.isEmpty(), "a change of the membership with data");
+        checkArgument(change == null || data.isEmpty(), "a proposal must not carry both data and a membership change");
     }
 
     public static Proposal of(Bytes data) {

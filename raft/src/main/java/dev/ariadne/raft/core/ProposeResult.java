@@ -4,31 +4,31 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a proposal. */
+/** The immediate result of a proposal. */
 public sealed interface ProposeResult {
     /**
-     * It is in the leader's log under this name; committed once an entry with this index <em>and</em> term is applied. A change of
-     * the membership that cannot be carried out is there as an empty entry.
+     * The leader appended the proposal to its log with this ID. The proposal is committed once an entry with the same
+     * index <em>and</em> term is applied. An invalid membership change is appended as an empty entry.
      */
     record Accepted(EntryId id) implements ProposeResult {}
 
-    /** It was passed on to the leader; whether it arrives nobody will say. */
+    /** The proposal was forwarded to the leader. The caller is not notified of whether it arrived. */
     record Forwarded(NodeId leader) implements ProposeResult {}
 
-    /** It is nowhere and never will be; {@code leader} is who should be asked, if known. */
+    /** The proposal was rejected and will never be committed. {@code leader} is the node to try next, if known. */
     record Refused(Reason reason, @Nullable NodeId leader) implements ProposeResult {}
 
-    /** Why a proposal was refused. */
+    /** The reason for rejecting a proposal. */
     enum Reason {
-        /** This replica leads nobody, and knows nobody who does or may not pass it on. */
+        /** This node is not the leader, and either knows no leader or has proposal forwarding disabled. */
         NOT_LEADER,
-        /** The leader is handing over. */
+        /** A leadership transfer is in progress. */
         TRANSFERRING,
-        /** The end of the log that is not committed is too long already. */
+        /** The uncommitted tail of the log has reached its size limit. */
         TOO_MUCH_UNCOMMITTED,
-        /** This replica leads, but is no member any more. */
+        /** This node is the leader, but is no longer a member. */
         NOT_A_MEMBER,
-        /** There is no room on the leader's disk. */
+        /** The leader's disk is full. */
         DISK_FULL,
         /** The node has stopped after a failure of its disk or state machine. */
         STOPPED

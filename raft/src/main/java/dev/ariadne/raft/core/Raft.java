@@ -29,16 +29,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The switchboard of one replica: every input comes through here and is decided here, by role and term; the arithmetic is in
- * {@link Election} and {@link RaftLog}, and what a leader does in {@link Leadership}.
+ * The Raft algorithm for one node. Every input is dispatched here by role and term. {@link Election} counts votes,
+ * {@link RaftLog} manages the log, and {@link Leadership} implements the leader's behaviour.
  *
- * <p>Inputs are {@link #tick}, {@link #step}, {@link #propose} and the answers of the storage; outputs gather in two lists until
- * {@link RawNode} takes them: messages that may leave at once, and promises (votes, acknowledgements and requests for votes),
- * which hold only once what they speak of is durable. A replica counts its own vote and its own copy of an entry when the promise
- * to itself comes back, so that it is never ahead of its own disk.
+ * <p>The inputs are {@link #tick}, {@link #step}, {@link #propose} and storage acknowledgements. Outgoing messages are
+ * buffered in two lists until {@link RawNode} collects them. Ordinary messages may be sent immediately.
+ * <em>Promises</em> (votes, vote requests and acknowledgements) may be sent only after the state that they depend on is
+ * durable. A node counts its own vote and its own copy of an entry only when the promise addressed to itself is
+ * delivered, so it never relies on state that is not on its disk.
  */
 final class Raft {
-    /** Entries looked at in one go when searching the log. */
+    /** The batch size for scanning the log, in bytes. */
     private static final long SCAN_BYTES = 1 << 20;
 
     private final RaftConfig config;
@@ -47,43 +48,49 @@ final class Raft {
     private final RandomGenerator random;
     private final Consumer<RaftEvent> events;
 
-    /** Latest term seen. Never falls. */
+    /** The latest term seen. It never decreases. */
     private long term;
 
-    /** Whom this replica voted for in {@link #term}; set at most once a term. */
+    /** The candidate that this node voted for in {@link #term}. It is set at most once per term. */
     private @Nullable NodeId vote;
 
     private Role role = Role.FOLLOWER;
     private @Nullable NodeId leader;
 
-    /** The fold of the changes up to the last applied entry. */
+    /** The configuration as of the last applied entry. */
     private Configuration configuration;
 
-    /** The running campaign, while a candidate of either kind. */
+    /** The current campaign; null unless this node is a candidate or a pre-candidate. */
     private @Nullable Election election;
 
-    /** What this replica does as leader; null unless {@link Role#LEADER}. */
+    /** The leader state; null unless the role is {@link Role#LEADER}. */
     private @Nullable Leadership leadership;
 
     /**
-     * Ticks since this replica entered a role, timed out, heard its leader or granted a vote. A pre-candidate goes on counting, a leader
-     * does not count.
+     * Ticks since this node changed its role, timed out, heard from its leader or granted a vote. Becoming a
+     * pre-candidate does not reset the count, and a leader does not count.
      */
     private int electionElapsed;
 
     /**
-     * How many ticks that may last, from E to 2E - 1. Drawn anew for every role but that of a pre-candidate, so that split votes do not
-     * repeat (§5.2); being heard of or voting does not change it.
+     * The randomized election timeout, from E to 2E - 1 ticks. It is chosen again on every role change except to
+     * pre-candidate, so that split votes do not repeat (§5.2). Hearing from the leader or voting does not change it.
      */
     private int electionTimeout;
 
-    /** Ticks since this replica started. */
+    /** Ticks since this node started. */
     private long ticks;
 
-    /** Whether it may have promised before it started, in an earlier life, to vote for nobody for a while. True on the first start, too. */
+    /**
+     * Whether this node may have acknowledged a lease before it restarted. It is also true on the first start after
+     * bootstrapping.
+     */
     private final boolean restarted;
 
-    /** Whether the member of this id is this replica, as far as is known here; it may have been another one before. */
+    /**
+     * Whether the member with this ID is this node, as far as it knows. The ID may have belonged to another node
+     * before.
+     */
     private boolean isItself = true;
 
     private final Outputs out = new Outputs();
@@ -104,7 +111,8 @@ final class Raft {
         term = hardState.term();
         vote = hardState.vote();
         restarted = term > 0;
-        // A replica that was formatted with a log, and no state yet, has term zero below the term of its log.
+        // A node that was formatted with a log but without a hard state has term zero, which is below the term of its
+        // log.
         verify(term == 0 || log.last().term() <= term, "log ends at %s, after the current term %s", log.last(), term);
         events.accept(new RaftEvent.ConfigurationChanged(configuration));
         becomeFollower(term, null);
@@ -136,7 +144,7 @@ final class Raft {
 
     // ---- campaigns
 
-    /** Starts an election, or finds out first whether it could be won. */
+    /** Starts an election, or a PreVote round if PreVote is enabled. */
     void campaign() {
         startCampaign(config.preVote() ? Campaign.PRE_ELECTION : Campaign.ELECTION);
     }
@@ -155,7 +163,7 @@ final class Raft {
         }
     }
 
-    /** Whether it could lead: the vote is its own, it knows its own log, and is no learner. */
+    /** Whether this node can become leader: it is the member with its ID, it is a voter, and no snapshot is pending. */
     private boolean isPromotable() {
         return isItself && configuration.isVoter(id) && log.pendingSnapshot() == null;
     }
@@ -164,7 +172,10 @@ final class Raft {
         isItself = itself;
     }
 
-    /** It would count votes by a configuration that others have left already (etcd's #12359). */
+    /**
+     * Whether a committed membership change is not applied yet. A campaign would then count votes in a configuration
+     * that other nodes have already left (etcd issue #12359).
+     */
     private boolean hasUnappliedChange() {
         for (long next = log.applied() + 1; next <= log.commit(); ) {
             List<Entry> page = log.slice(next, log.commit() + 1, SCAN_BYTES);
@@ -194,7 +205,7 @@ final class Raft {
             RequestVote request = new RequestVote(id, voter, inTerm, log.last(), kind);
             events.accept(new RaftEvent.VoteRequested(request, term));
             if (preVote) {
-                send(request); // it promises nothing: a pre-candidate has no vote to keep
+                send(request); // a pre-vote request depends on no durable state
             } else {
                 promise(request);
             }
@@ -222,7 +233,7 @@ final class Raft {
     }
 
     private void becomePreCandidate() {
-        // Neither term nor vote nor timer: asking changes nothing.
+        // A PreVote round changes neither the term, the vote nor the election timer.
         role = Role.PRE_CANDIDATE;
         leader = null;
         election = new Election(configuration.quorum());
@@ -253,7 +264,7 @@ final class Raft {
 
     // ---- proposals
 
-    /** Appends proposals to the log, if this replica leads, or passes them on. */
+    /** Appends the proposals if this node is the leader. Otherwise forwards or rejects them. */
     ProposeResult propose(List<Proposal> proposals) {
         if (leadership != null) {
             return leadership.propose(proposals);
@@ -270,7 +281,7 @@ final class Raft {
 
     // ---- messages
 
-    /** Returns false if the message was a proposal and was refused. */
+    /** Returns false if the message was a proposal and was rejected. */
     boolean step(Message message) {
         verify(message.to().equals(id), "message for %s delivered to %s", message.to(), id);
         if (message instanceof Message.Propose m) {
@@ -285,7 +296,10 @@ final class Raft {
         return true;
     }
 
-    /** Takes over a higher term, unless the message only asks or is to be ignored. Returns whether to go on with it. */
+    /**
+     * Adopts the higher term of a message, unless the message is part of a PreVote round or must be ignored. Returns
+     * whether to process the message further.
+     */
     private boolean admitHigherTerm(Message message) {
         if (message instanceof RequestVote request) {
             if (request.campaign() != Campaign.TRANSFER && isProtectingLeader()) {
@@ -298,14 +312,17 @@ final class Raft {
             }
         }
         if (message instanceof RequestVoteResponse response && response.preVote() && response.granted()) {
-            return true; // the term is that which this replica asked about
+            return true; // a granted pre-vote carries the future term that this node requested
         }
         events.accept(new RaftEvent.HigherTermSeen(message, term));
         becomeFollower(message.term(), isFromLeader(message) ? message.from() : null);
         return true;
     }
 
-    /** Who has heard a leader within an election timeout, or may have just before it was restarted, helps nobody depose it. */
+    /**
+     * Whether this node must ignore vote requests because it has heard from a leader within the election timeout, or
+     * may have done so just before it restarted.
+     */
     private boolean isProtectingLeader() {
         boolean heardLately = leader != null && electionElapsed < config.electionTicks();
         boolean mayHaveHeard = config.readOption() != ReadOption.SAFE && restarted && ticks < config.electionTicks();
@@ -315,10 +332,11 @@ final class Raft {
     private void handleLowerTerm(Message message) {
         boolean mayBeStuck = config.checkQuorum() || config.preVote();
         if (mayBeStuck && (message instanceof AppendEntries || message instanceof Heartbeat)) {
-            // A leader that this replica's term has passed by hears of nothing else, if nobody listens to candidates.
+            // Report the higher term to the stale leader. It would not learn of it otherwise, because nodes with a live
+            // leader ignore this node's vote requests.
             accept(message.from(), 0);
         } else if (message instanceof RequestVote request && request.isPreVote()) {
-            // Or a candidate that could not win would never learn why.
+            // Reject explicitly, or a pre-candidate with a stale term would never learn the current term.
             judged(request, false);
             refuse(request);
         } else {
@@ -364,7 +382,7 @@ final class Raft {
         }
     }
 
-    /** A message of the current term's leader ends any campaign of this term and restarts the election timer. */
+    /** Handles a message from the leader of the current term, which ends any campaign and resets the election timer. */
     private void follow(NodeId sender) {
         verify(role != Role.LEADER, "two leaders in term %s: %s and %s", term, id, sender);
         if (role != Role.FOLLOWER) {
@@ -410,7 +428,7 @@ final class Raft {
             commitTo(m.committed().index());
         }
         if (election != null && hasUnappliedChange()) {
-            becomeFollower(term, null); // the campaign counts by a configuration that was left
+            becomeFollower(term, null); // the campaign counts votes in an obsolete configuration
         }
         boolean ofThisCampaign = role == (m.preVote() ? Role.PRE_CANDIDATE : Role.CANDIDATE);
         boolean ofEarlierTerm = m.preVote() && m.granted() && m.term() != term + 1;
@@ -436,13 +454,13 @@ final class Raft {
 
     private void handleAppendEntries(AppendEntries m) {
         if (m.prev().index() < log.commit()) {
-            // A late message: what it repeats is committed here, and committed entries are not compared any more.
+            // The message is stale: it starts before the commit index, and committed entries are not compared again.
             accept(m.from(), log.commit());
         } else if (!log.matches(m.prev())) {
             reject(m);
         } else {
             appendMissing(m);
-            // Beyond the last new entry this log may still differ from the leader's.
+            // After the last new entry, this log may still differ from the leader's.
             long last = m.prev().index() + m.entries().size();
             commitTo(Math.min(m.commit(), last));
             accept(m.from(), last);
@@ -488,14 +506,15 @@ final class Raft {
     private void handleInstallSnapshot(InstallSnapshot m) {
         Snapshot snapshot = m.snapshot();
         boolean behind = snapshot.index() <= log.commit();
-        // One without this replica stands for entries from before it was added, which it would be sent as well.
+        // A snapshot whose configuration lacks this node is restored too. It covers entries from before the node was
+        // added, which the node would otherwise receive one by one.
         if (!behind && !log.matches(snapshot.last())) {
             restore(snapshot);
             accept(m.from(), log.lastIndex());
             return;
         }
         if (!behind) {
-            commitTo(snapshot.index()); // the log has it all; only the news that it is committed was missing
+            commitTo(snapshot.index()); // the log already has all entries; only the commit index was behind
         }
         events.accept(new RaftEvent.SnapshotIgnored(snapshot, log.commit()));
         accept(m.from(), log.commit());
@@ -517,7 +536,7 @@ final class Raft {
 
     // ---- reads, leadership and membership
 
-    /** A leader asks all members whether they are there; zero if this replica does not lead. */
+    /** Starts a roll call and returns its ID, or zero if this node is not the leader. */
     long callRoll(Bytes context) {
         return leadership == null ? 0 : leadership.callRoll(context);
     }
@@ -530,12 +549,12 @@ final class Raft {
         return leadership != null && leadership.isChanging();
     }
 
-    /** Asks what a read of this replica's own has to wait for. */
+    /** Requests the read index for a local read. */
     void readIndex(Bytes context) {
         readIndex(new ReadQueue.Pending(id, context, 0));
     }
 
-    /** As {@link #readIndex} for a read for which a lease will do; of that, who does not lead can make no use. */
+    /** Like {@link #readIndex}, for a read that may be served under the lease. Only the leader can use the lease. */
     void readIndexUnderLease(Bytes context) {
         if (leadership != null) {
             leadership.readUnderLease(new ReadQueue.Pending(id, context, 0));
@@ -552,7 +571,7 @@ final class Raft {
         }
     }
 
-    /** Hands over to a member, or asks the leader to. */
+    /** Transfers leadership to a member, or forwards the request to the leader. */
     void transferLeadership(NodeId to) {
         if (leadership != null) {
             leadership.transferTo(to);
@@ -599,13 +618,13 @@ final class Raft {
         }
     }
 
-    // ---- answers and reports of the owner
+    // ---- acknowledgements and reports from the application
 
     void persisted(Ready.Ticket ticket) {
         EntryId last = ticket.last();
-        // Across a change of term an entry may have been replaced and put back, so that an old answer would match what
-        // is
-        // not on disk yet. A change of term is an order of its own, and its ticket speaks for all entries before it.
+        // Across a term change, an entry may have been replaced and then restored, so an old acknowledgement could
+        // match an entry that is not on disk yet. Ignoring it is safe: a term change produces its own Ready, whose
+        // ticket covers all earlier entries.
         if (last != null && ticket.term() != term) {
             events.accept(new RaftEvent.StorageAnswerOfOlderTerm(ticket.term(), term));
         } else if (last != null && !log.persisted(last)) {
@@ -627,7 +646,7 @@ final class Raft {
         }
     }
 
-    /** Whether a leader has something to send that waits for the next work order. */
+    /** Whether the leader has scheduled appends for the next {@link Ready}. */
     boolean isSendDue() {
         return leadership != null && leadership.isSendDue();
     }

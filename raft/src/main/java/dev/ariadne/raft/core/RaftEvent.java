@@ -9,48 +9,51 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened inside a replica, for tracers, metrics and oracles; the core writes no text. */
+/** An event inside the Raft core, for tracing, metrics and test oracles. The core does not write log messages. */
 public sealed interface RaftEvent {
     // Terms and roles.
 
-    /** The replica has taken a role, perhaps the one it had, in a term that may be new. */
+    /** The node entered a role. The role, the term or both may be the same as before. */
     record RoleChanged(Role role, long term, @Nullable NodeId leader) implements RaftEvent {}
 
-    /** A follower has learned who leads its term, or is to forget it. */
+    /** A follower learned or forgot the leader of its term. */
     record LeaderChanged(long term, @Nullable NodeId leader) implements RaftEvent {}
 
-    /** A message of a higher term than {@code own} has arrived. */
+    /** A message arrived with a term higher than {@code own}. */
     record HigherTermSeen(Message message, long own) implements RaftEvent {}
 
-    /** A message of a lower term than {@code own} was ignored. */
+    /** A message with a term lower than {@code own} was ignored. */
     record LowerTermIgnored(Message message, long own) implements RaftEvent {}
 
-    /** A leader that has not heard of a quorum for an election timeout has stepped down. */
+    /** The leader stepped down because it had not heard from a quorum for an election timeout. */
     record QuorumLost(long term) implements RaftEvent {}
 
     record ForgettingLeader(long term, NodeId leader) implements RaftEvent {}
 
-    /** A follower must not forget its leader while that may serve reads under a lease. */
+    /** A request to forget the leader was ignored, because the leader may be serving reads under a lease. */
     record ForgettingRefused() implements RaftEvent {}
 
     // Elections.
 
     record CampaignStarted(long term) implements RaftEvent {}
 
-    /** It cannot campaign: it has no vote, or a snapshot to install. */
+    /** The node cannot campaign because it is not a voter or has a pending snapshot. */
     record CampaignImpossible() implements RaftEvent {}
 
-    /** It must not campaign: a committed change of the membership is not applied yet. */
+    /** The node must not campaign because a committed membership change is not applied yet. */
     record CampaignBlocked(long term) implements RaftEvent {}
 
     record VoteRequested(Message.RequestVote request, long term) implements RaftEvent {}
 
-    /** An answer of a voter, perhaps itself, to the running campaign. */
+    /** The current campaign received a response from a voter, possibly this node. */
     record VoteReceived(NodeId from, boolean preVote, boolean granted, long term) implements RaftEvent {}
 
     record VotesCounted(boolean preVote, int granted, int refused) implements RaftEvent {}
 
-    /** A request for a vote, judged by one whose log ends at {@code last} and who had voted for {@code vote} in {@code term}. */
+    /**
+     * The node granted or rejected a vote request. Its log ends at {@code last}, and it had voted for {@code vote} in
+     * {@code term}.
+     */
     record VoteJudged(
             Message.RequestVote request,
             boolean granted,
@@ -58,7 +61,7 @@ public sealed interface RaftEvent {
             @Nullable NodeId vote,
             long term) implements RaftEvent {}
 
-    /** A request for a vote was ignored: a leader was heard too lately. */
+    /** A vote request was ignored because the node has recently heard from a leader. */
     record VoteIgnored(
             Message.RequestVote request,
             EntryId last,
@@ -66,46 +69,56 @@ public sealed interface RaftEvent {
             long term,
             int remainingTicks) implements RaftEvent {}
 
-    /** It cast its vote for a candidate, perhaps itself. */
+    /** The node voted for a candidate, possibly itself. */
     record VoteCast(long term, NodeId candidate) implements RaftEvent {}
 
     // The log.
 
-    /** It appended entries, as a leader its own, as a follower its leader's; what followed before them is gone. */
+    /**
+     * The node appended entries as a leader or a follower. Existing entries from the first new index on were discarded.
+     */
     record Appended(Role role, List<Entry> entries) implements RaftEvent {}
 
-    /** An entry of the leader's conflicts with one of its own, from which on the log is replaced. */
+    /** An entry from the leader conflicts with a local entry. The log is replaced from that index on. */
     record ConflictFound(long index, long existingTerm, long conflictingTerm) implements RaftEvent {}
 
-    /** What was not known durable was replaced, or all of it that follows. */
+    /**
+     * Unstable entries were replaced, starting at index {@code from}. If {@code all} is true, no unstable entry was
+     * kept.
+     */
     record UnstableReplaced(long from, boolean all) implements RaftEvent {}
 
-    /** Its log does not hold {@code message.prev()}, so it refused what was to follow. */
+    /** The node rejected an append because its log does not contain {@code message.prev()}. */
     record AppendRejected(Message.AppendEntries message, long ownTerm) implements RaftEvent {}
 
     record Committed(long from, long to) implements RaftEvent {}
 
-    /** An answer of the storage is for an entry that is durable already, or was replaced since: by one of {@code currentTerm}. */
+    /**
+     * A storage acknowledgement was ignored, because its entry is already durable or has been replaced by an entry of
+     * term {@code currentTerm}.
+     */
     record StorageAnswerOutdated(EntryId last, long currentTerm) implements RaftEvent {}
 
-    /** An answer of the storage to a work order of an older term was ignored as far as it is about entries. */
+    /**
+     * The entries in a storage acknowledgement were ignored, because it belongs to a {@link Ready} of an older term.
+     */
     record StorageAnswerOfOlderTerm(long term, long own) implements RaftEvent {}
 
-    // What a leader does with its followers.
+    // Replication to followers.
 
     record RejectionReceived(Message.AppendEntriesResponse message) implements RaftEvent {}
 
     record ProgressDecreased(NodeId peer, ProgressView progress) implements RaftEvent {}
 
-    /** A follower is to take a snapshot, the leader's log no longer reaching back far enough. */
+    /** The leader sent a snapshot, because the entries that the follower needs were compacted. */
     record SnapshotSent(
             NodeId to, Snapshot snapshot, long firstIndex, long commit, ProgressView before, ProgressView after)
             implements RaftEvent {}
 
-    /** A follower no longer needs the snapshot that was on its way. */
+    /** A follower no longer needs the snapshot that was in flight. */
     record SnapshotRecovered(NodeId peer, ProgressView progress) implements RaftEvent {}
 
-    /** A snapshot was delivered, or could not be. */
+    /** The application reported that a snapshot transfer succeeded or failed. */
     record SnapshotReported(NodeId to, boolean delivered, ProgressView progress) implements RaftEvent {}
 
     record PeerUnreachable(NodeId peer, ProgressView progress) implements RaftEvent {}
@@ -114,15 +127,15 @@ public sealed interface RaftEvent {
 
     // Snapshots.
 
-    /** A snapshot from the leader is about to replace the log, which is described. */
+    /** A snapshot from the leader is about to replace the log. The other fields describe the log before that. */
     record RestoreStarted(
             Snapshot snapshot, long commit, long applied, long applying, long offset, long handedOut, int unstable)
             implements RaftEvent {}
 
-    /** Its log was replaced by a snapshot from the leader. */
+    /** A snapshot from the leader replaced the log. */
     record Restored(Snapshot snapshot) implements RaftEvent {}
 
-    /** A snapshot was not needed: the log holds it all, and perhaps learned that it is committed. */
+    /** A snapshot was ignored because the log already covers it. The commit index may have advanced. */
     record SnapshotIgnored(Snapshot snapshot, long commit) implements RaftEvent {}
 
     // Membership and leadership transfer.
@@ -135,7 +148,11 @@ public sealed interface RaftEvent {
 
     record TransferStarted(long term, NodeId to) implements RaftEvent {}
 
-    /** @param immediately whether its log was up to date when the transfer was asked for */
+    /**
+     * The leader sent TimeoutNow to the target of a leadership transfer.
+     *
+     * @param immediately whether the target's log was already up to date when the transfer was requested
+     */
     record TimeoutNowSent(NodeId to, boolean immediately) implements RaftEvent {}
 
     record TimeoutNowReceived(long term, NodeId from) implements RaftEvent {}

@@ -17,34 +17,35 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The door to the core: inputs go in, {@link Ready} work orders come out, and their owner says when they are done. Several may be
- * under way at once. Not thread-safe; everything happens inside the calls.
+ * The API of the Raft core, modelled on etcd's {@code RawNode}. The application passes in ticks, messages and
+ * proposals, collects the resulting work as {@link Ready} batches, and reports when each batch is done. Several batches
+ * may be outstanding. This class is not thread-safe and does nothing in the background.
  */
 public final class RawNode {
-    /** What became of a message. */
+    /** The result of {@link RawNode#step}. */
     public enum Stepped {
         TAKEN,
-        /** It answers what was asked in the name of a member, and its sender is none. */
+        /** The message was dropped because it is a response from a node that is not a member. */
         UNKNOWN_PEER,
-        /** It was a proposal, and was refused. */
+        /** The message was a proposal, and was rejected. */
         PROPOSAL_REFUSED
     }
 
     private final Raft raft;
     private final RaftLog log;
 
-    /** As of the last work order. */
+    /** The soft state and the hard state as of the last {@link Ready}. */
     private SoftState softHandedOut;
 
     private HardState handedOut;
 
     /**
-     * A replica as recovered.
+     * Creates a node from recovered state.
      *
-     * @param storage the durable log; the configuration is its snapshot's
-     * @param hardState as recovered; its commit index lies within {@code storage}
-     * @param random for election timeouts
-     * @param events hears what happens, inside the call that makes it happen
+     * @param storage the durable log; its snapshot provides the configuration
+     * @param hardState the recovered hard state; its commit index must lie within {@code storage}
+     * @param random the source of randomized election timeouts
+     * @param events receives each event synchronously, during the call that causes it
      */
     public RawNode(
             RaftConfig config,
@@ -59,15 +60,15 @@ public final class RawNode {
     }
 
     /**
-     * Whether the member of this id is this replica, as of the last applied entry; so it is at first. If it was another one, as in
-     * a snapshot from before this replica got the id, its vote is not this one's, which may even be the only one: it does not
-     * campaign.
+     * Sets whether the member with this ID is this node, as of the last applied entry. The initial value is true. The
+     * ID may belong to a predecessor, for example in a snapshot from before this node took over the ID. This node must
+     * then not use the predecessor's vote, which could be the only vote in the cluster, so it does not campaign.
      */
     public void setItself(boolean itself) {
         raft.setItself(itself);
     }
 
-    /** A unit of time has passed. */
+    /** Advances the logical clock by one tick. */
     public void tick() {
         raft.tick();
     }
@@ -85,22 +86,23 @@ public final class RawNode {
         return raft.propose(List.of(Proposal.of(change)));
     }
 
-    /** Proposes several in one go, all or none. */
+    /** Submits several proposals at once. Either all or none are accepted. */
     public ProposeResult propose(List<Proposal> proposals) {
         return raft.propose(proposals);
     }
 
     /**
-     * The owner has come to a change of the membership among the committed entries. Returns the configuration that holds from now
-     * on, and counts for elections and commits.
+     * Applies a membership change. Call this when the change is reached among the committed entries. Returns the new
+     * configuration, which is used for elections and commitment from now on.
      *
-     * @throws IllegalStateException if it cannot be applied; a leader that validates lets no such change into its log
+     * @throws IllegalStateException if the change is invalid. A leader with {@code validateConfChanges} never appends
+     *     such a change.
      */
     public Configuration applyConfChange(ConfChange change) {
         return raft.applyConfChange(change);
     }
 
-    /** A message from another replica has arrived, or a promise to this one has become due. */
+    /** Processes a message from another node, or a promise to this node whose state has become durable. */
     public Stepped step(Message message) {
         if (message.isResponse() && !raft.knows(message.from())) {
             return Stepped.UNKNOWN_PEER;
@@ -108,43 +110,49 @@ public final class RawNode {
         return raft.step(message) ? Stepped.TAKEN : Stepped.PROPOSAL_REFUSED;
     }
 
-    /** Asks what a linearizable read has to wait for; the answer comes in {@link Ready#reads}, or never. */
+    /**
+     * Requests the read index for a linearizable read. The result appears in {@link Ready#reads}, unless the request is
+     * lost.
+     */
     public void readIndex(Bytes context) {
         raft.readIndex(context);
     }
 
-    /** As {@link #readIndex}, but if this replica leads, and keeps leases, and has one, it asks nobody. */
+    /** Like {@link #readIndex}, but a leader that holds a valid lease responds without contacting a quorum. */
     public void readIndexUnderLease(Bytes context) {
         raft.readIndexUnderLease(context);
     }
 
     /**
-     * Asks all members whether they are there, if this replica leads. Who has answered since shows in {@link #present}; messages get lost,
-     * so whoever waits for somebody calls again.
+     * Starts a roll call, which checks which members are reachable from the leader. {@link #present} lists the members
+     * that have responded since. Messages can be lost, so a caller that waits for a member should repeat the call.
      *
-     * @param context comes back in {@link Ready#reads}, and means nothing there
-     * @return names the call; zero if this replica does not lead
+     * @param context is returned in {@link Ready#reads}, where the application should ignore it
+     * @return the ID of the roll call, or zero if this node is not the leader
      */
     public long callRoll(Bytes context) {
         return raft.callRoll(context);
     }
 
-    /** Who has answered this call or a later one, the leader itself included; nobody if this replica does not lead. */
+    /**
+     * Returns the members that responded to this roll call or a later one, including the leader. The list is empty if
+     * this node is not the leader.
+     */
     public List<NodeId> present(long call) {
         return raft.present(call);
     }
 
-    /** Whether this replica leads and would refuse a change of the membership because another one may be under way. */
+    /** Whether this node is the leader and would reject a membership change because another may be in progress. */
     public boolean isChanging() {
         return raft.isChanging();
     }
 
-    /** Asks the leader, which may be this replica, to hand over to a member. */
+    /** Asks the leader, which may be this node, to transfer leadership to a member. */
     public void transferLeadership(NodeId to) {
         raft.transferLeadership(to);
     }
 
-    /** Lets a follower that knows better believe no longer in its leader. */
+    /** Makes a follower forget its leader. Use it when the application knows that the leader is gone. */
     public void forgetLeader() {
         raft.forgetLeader();
     }
@@ -158,7 +166,7 @@ public final class RawNode {
                 || !raft.isAs(softHandedOut);
     }
 
-    /** Everything to be done now; the core takes it as under way. */
+    /** Returns all pending work. The core treats that work as in progress and does not return it again. */
     public Ready ready() {
         raft.sendDue();
         SoftState soft = raft.isAs(softHandedOut) ? softHandedOut : new SoftState(raft.leader(), raft.role());
@@ -186,19 +194,24 @@ public final class RawNode {
                 ticket);
     }
 
-    /** A work order is durable, and its snapshot, if it had one, is in the state machine. */
+    /**
+     * Reports that a {@link Ready} is durable, and that the state machine has installed its snapshot, if it had one.
+     */
     public void persisted(Ready.Ticket ticket) {
         raft.persisted(ticket);
     }
 
-    /** The state machine has applied these entries, in the order in which they were handed out. */
+    /**
+     * Reports that the state machine has applied these entries. Report entries in the order in which they were handed
+     * out.
+     */
     public void applied(List<Entry> entries) {
         raft.applied(entries);
     }
 
     /**
-     * A whole work order is done, for owners who do everything in one go: call it after the entries are durable and applied, and
-     * the messages and foreign promises sent.
+     * Reports that a whole {@link Ready} is done, for applications that process it synchronously. Call this after the
+     * entries are durable and applied, and after the messages and the promises to other nodes have been sent.
      */
     public void advance(Ready ready) {
         for (Message promise : ready.promises()) {
@@ -234,22 +247,22 @@ public final class RawNode {
         return log.commit();
     }
 
-    /** The last entry the state machine has applied. */
+    /** Returns the index of the last entry that the state machine has applied. */
     public long applied() {
         return log.applied();
     }
 
-    /** The configuration that holds as of the last applied entry. */
+    /** Returns the configuration as of the last applied entry. */
     public Configuration configuration() {
         return raft.configuration();
     }
 
-    /** The term of an entry this replica holds; zero where it holds none. */
+    /** Returns the term of the entry at an index, or zero if this node does not have the entry. */
     public long termAt(long index) {
         return log.termAt(index);
     }
 
-    /** The snapshot that is being installed; null when none is. */
+    /** Returns the last entry of the snapshot that is being installed, or null if no snapshot is pending. */
     public @Nullable EntryId restoring() {
         return log.pendingSnapshot();
     }
@@ -258,7 +271,7 @@ public final class RawNode {
         return restoring() != null;
     }
 
-    /** Entries from {@code from} on and before {@code to}, all of which this replica holds. */
+    /** Returns the entries in {@code [from, to)}. This node must have all of them. */
     public List<Entry> entries(long from, long to) {
         return log.slice(from, to, Long.MAX_VALUE);
     }
@@ -267,7 +280,7 @@ public final class RawNode {
         return raft.status();
     }
 
-    /** For tests that need a certain one: after how many ticks this replica campaigns. */
+    /** Overrides the randomized election timeout, for tests. */
     void setElectionTimeout(int ticks) {
         raft.setElectionTimeout(ticks);
     }

@@ -1,14 +1,18 @@
 package dev.ariadne.raft.core;
 
-/** How a leader makes sure that it still leads before it lets a read be served (§6.4 of the dissertation). */
+/**
+ * The way in which a leader confirms that it is still the leader before it serves a read (§6.4 of the dissertation).
+ */
 public enum ReadOption {
-    /** A quorum confirms it after the read arrived. */
+    /** A quorum confirms the leadership after the read has arrived. */
     SAFE,
     /**
-     * A quorum confirmed it lately: within an election timeout of sending a heartbeat, less the declared drift of clocks, nobody
-     * else can have been elected.
+     * The leader relies on a recent confirmation by a quorum. No other node can be elected within an election timeout,
+     * minus the configured clock drift, after an acknowledged heartbeat was sent.
      */
     LEASE,
-    /** As {@link #LEASE} if whoever reads says that this will do, otherwise as {@link #SAFE}; voters keep leases either way. */
+    /**
+     * Uses {@link #LEASE} for reads that request it, and {@link #SAFE} for all others. Voters always honour the lease.
+     */
     LEASE_IF_ASKED
 }

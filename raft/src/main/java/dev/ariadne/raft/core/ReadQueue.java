@@ -11,40 +11,42 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads that wait for a quorum to confirm that their leader still leads (§6.4 of the dissertation). Heartbeats carry a ticket: how many
- * reads of this leadership there are by now. An answer with ticket n confirms the first n reads, each of which came before the heartbeat
- * was sent; so a late answer to an earlier heartbeat never confirms a later read.
+ * Reads that wait for a quorum to confirm the leadership (§6.4 of the dissertation).
+ *
+ * <p>Each heartbeat carries a ticket, which is the number of reads queued in this term so far. A response with ticket n
+ * confirms the first n reads, all of which arrived before the heartbeat was sent. A delayed response to an earlier
+ * heartbeat therefore never confirms a later read.
  */
 final class ReadQueue {
     /**
-     * A read.
+     * A read that waits for confirmation.
      *
-     * @param from who asked; the leader itself for its own
-     * @param index the commit index when it arrived
+     * @param from the requesting node; the leader itself for a local read
+     * @param index the commit index when the read arrived
      */
     record Pending(NodeId from, Bytes context, long index) {}
 
     private final Deque<Pending> unconfirmed = new ArrayDeque<>();
     private final Map<NodeId, Long> acknowledged = new TreeMap<>();
 
-    /** Reads of this leadership that were confirmed. */
+    /** The number of reads confirmed in this term. */
     private long confirmed;
 
     void add(Pending read) {
         unconfirmed.add(read);
     }
 
-    /** For the next heartbeats; zero if nobody waits. */
+    /** Returns the ticket for the next heartbeats, or zero if no read is waiting. */
     long ticket() {
         return unconfirmed.isEmpty() ? 0 : confirmed + unconfirmed.size();
     }
 
-    /** Whether this member has answered a heartbeat with this ticket or a later one. */
+    /** Whether the member has acknowledged a heartbeat with this ticket or a later one. */
     boolean hasAcknowledged(NodeId from, long ticket) {
         return acknowledged.getOrDefault(from, 0L) >= ticket;
     }
 
-    /** Counts an answer, and returns the reads that a quorum has now confirmed. */
+    /** Records a heartbeat response, and returns the reads that a quorum has now confirmed. */
     List<Pending> acknowledge(NodeId from, long ticket, NodeId self, JointConfig quorum) {
         acknowledged.merge(from, ticket, Math::max);
         long all = confirmed + unconfirmed.size();

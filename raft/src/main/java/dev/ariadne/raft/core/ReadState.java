@@ -3,8 +3,8 @@ package dev.ariadne.raft.core;
 import dev.ariadne.raft.log.Bytes;
 
 /**
- * A read may be served once this entry is applied.
+ * The result of a read index request. The read may be served once the entry at {@code index} is applied.
  *
- * @param context as the request had it
+ * @param context the context that was passed with the request
  */
 public record ReadState(long index, Bytes context) {}

@@ -8,19 +8,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A work order from the core. Its owner sends {@code messages} at once; makes {@code hardState}, {@code entries} and {@code
- * snapshot} durable, in the order of the work orders; only then sends {@code promises}, steps those that are addressed to this
- * replica, and hands back the {@link #ticket}; and applies {@code committed}, which with asynchronous storage are durable already.
+ * A batch of work from the core. The application must:
  *
- * @param softState if it changed
- * @param hardState if it changed
- * @param entries to append, replacing what the log holds from the first of them on
- * @param snapshot to install instead of the whole log and state; precedes {@code entries}
- * @param messages that promise nothing which a crash could take back
- * @param promises that hold only once everything up to this work order is durable; those to this replica itself are its own
- *     vote and its own copy of an entry, which count no sooner than anybody else's
- * @param reads that may be served once what they name is applied
- * @param mustSync whether entries, a term or a vote are to be written; a new commit index alone may wait
+ * <ol>
+ *   <li>Send {@code messages}. It may do so immediately.
+ *   <li>Make {@code hardState}, {@code entries} and {@code snapshot} durable, in the order of the batches.
+ *   <li>Only then send {@code promises}, step the promises that are addressed to this node, and pass the
+ *       {@link #ticket} back to the core.
+ *   <li>Apply {@code committed}. With asynchronous storage, these entries are already durable.
+ * </ol>
+ *
+ * @param softState the new soft state, or null if it has not changed
+ * @param hardState the new hard state, or null if it has not changed
+ * @param entries the entries to append; they replace existing entries from the first new index on
+ * @param snapshot a snapshot that replaces the whole log and the state machine's state; install it before
+ *     {@code entries}
+ * @param messages the messages that do not depend on durable state
+ * @param promises the messages that may be sent only after this batch and all earlier ones are durable. Promises to
+ *     this node are its own vote and its acknowledgement of its own entries, which must be durable like those of any
+ *     other node before they count.
+ * @param reads the reads that may be served once their index is applied
+ * @param mustSync whether entries, the term or the vote changed. If only the commit index changed, the write may be
+ *     deferred.
  */
 public record Ready(
         @Nullable SoftState softState,
@@ -33,20 +42,21 @@ public record Ready(
         List<ReadState> reads,
         boolean mustSync,
         Ticket ticket) {
-    /** What a replica may forget: who leads, as far as it knows, and what it is itself. */
+    /** The state that need not be persisted: the known leader and this node's role. */
     public record SoftState(@Nullable NodeId leader, Role role) {}
 
     /**
-     * What the core wants to hear when the work order is durable.
+     * The token to pass to {@link RawNode#persisted} when the batch is durable.
      *
-     * @param term of the core when it gave the order; an entry handed out in an older term may have been replaced since
-     * @param last the last entry handed out by this or an earlier order that is not known durable
-     * @param snapshot the last entry of {@code snapshot}
+     * @param term the core's term when it created the batch; an entry from a batch of an older term may have been
+     *     replaced since
+     * @param last the last unstable entry that was handed out in this batch or an earlier one
+     * @param snapshot the last entry of the batch's snapshot
      */
     public record Ticket(
             long term, @Nullable EntryId last, @Nullable EntryId snapshot) {}
 
-    /** Whether there is anything to write or promise. */
+    /** Whether the batch has state to persist or promises to send. */
     public boolean hasStorageWork() {
         return hardState != null || !entries.isEmpty() || snapshot != null || !promises.isEmpty();
     }

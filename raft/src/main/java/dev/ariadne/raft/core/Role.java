@@ -1,9 +1,9 @@
 package dev.ariadne.raft.core;
 
-/** What a replica currently is (§5.1, figure 4). */
+/** The role of a node (§5.1, figure 4). */
 public enum Role {
     FOLLOWER,
-    /** Asks whether it could win an election; its term is still that of a follower. */
+    /** The node is in a PreVote round, and has not incremented its term. */
     PRE_CANDIDATE,
     CANDIDATE,
     LEADER

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's own view of where it stands.
+ * The current state of a node.
  *
- * @param hardState as it should be on disk; what is there may lag
- * @param transferee to whom leadership is being handed over
- * @param progress on a leader, what it knows of each member, itself included; else empty
+ * @param hardState the in-memory hard state; the copy on disk may be older
+ * @param transferee the target of the leadership transfer in progress, or null
+ * @param progress on the leader, the replication progress of each member, including the leader; otherwise empty
  */
 public record Status(
         NodeId id,

@@ -1,38 +1,50 @@
 /**
- * The consensus algorithm (§5, §7) without clock, thread, I/O, logger or randomness of its own.
+ * The Raft consensus algorithm (§5, §7), with no clock, thread, I/O, logger or randomness of its own.
  *
- * <p>{@link dev.ariadne.raft.core.RawNode} is the door. Ticks, messages and proposals go in; {@link dev.ariadne.raft.core.Ready}
- * work orders come out: what may be sent at once, what to write, what to promise once that is durable, what to apply. The owner
- * says when an order is {@linkplain dev.ariadne.raft.core.RawNode#persisted durable} or {@linkplain
- * dev.ariadne.raft.core.RawNode#applied applied}, and several may be under way. Inside, {@code Raft} decides, by role and term;
- * {@code Leadership} does what only a leader does, and {@code Election}, {@code Progress} and {@code Inflights} count. Equal inputs
- * and draws give equal outputs.
+ * <p>{@link dev.ariadne.raft.core.RawNode} is the entry point. It takes ticks, messages and proposals, and returns
+ * {@link dev.ariadne.raft.core.Ready} batches. A batch contains messages to send immediately, state to persist,
+ * messages to send once that state is durable (<em>promises</em>), and entries to apply. The application reports when a
+ * batch is {@linkplain dev.ariadne.raft.core.RawNode#persisted durable} or {@linkplain
+ * dev.ariadne.raft.core.RawNode#applied applied}, and several batches may be outstanding. Internally, {@code Raft}
+ * dispatches by role and term, {@code Leadership} implements the leader, and {@code Election}, {@code Progress} and
+ * {@code Inflights} do the bookkeeping. The same inputs and random numbers always produce the same outputs.
  *
- * <p>Where we differ from the paper:
+ * <p>Differences from the paper:
  *
  * <ul>
- *   <li>Durability is spelled out. Votes, requests for votes and acknowledgements are promises, and wait for the disk; entries,
- *       heartbeats and the answers to heartbeats do not. A replica gives its own vote and its own copy of an entry as promises to itself,
- *       so a candidate or leader counts itself no sooner than its disk allows.
- *   <li>An empty AppendEntries is a probe, not a heartbeat; heartbeats are messages of their own, and commit no more than the
- *       follower is known to have.
- *   <li>A rejection carries a hint, by which both sides skip whole terms of conflicts (§5.3 suggests it). A leader streams entries
- *       within a window once it knows where the logs agree.
- *   <li>A replica that knows the leader of a term gives nobody else its vote in it, and a higher term restarts the election timer
- *       even if no vote is given.
- *   <li>A snapshot is a name here; {@code node} moves its contents, in chunks, and says how that went.
+ *   <li>Durability is explicit. Votes, vote requests and acknowledgements are promises, and wait for the disk. Entries,
+ *       heartbeats and heartbeat responses do not wait. A node sends its own vote and the acknowledgement of its own
+ *       entries to itself as promises, so a candidate or leader counts itself only when its state is durable.
+ *   <li>An empty AppendEntries is a probe, not a heartbeat. Heartbeats are separate messages, and their commit index
+ *       never exceeds the follower's match index.
+ *   <li>A rejection carries a hint that lets both sides skip whole terms of conflicting entries, as §5.3 suggests. Once
+ *       the leader knows where the logs match, it streams entries within a window.
+ *   <li>A node that knows the leader of a term does not vote for another node in that term. A higher term resets the
+ *       election timer even if no vote is granted.
+ *   <li>The core handles only the metadata of a snapshot. The {@code node} package transfers the contents in chunks and
+ *       reports the outcome.
  * </ul>
  *
- * <p>Beyond the paper there is what etcd-raft has: PreVote and CheckQuorum (§9.6 and §6.2 of the dissertation), learners and joint
- * configurations, reads without the log ({@code ReadQueue}, {@code Lease}), handing over, limits on what is under way. Its data files
- * run against this core, byte for byte: {@code EtcdConformanceTest}.
+ * <p>Like etcd-raft, the core adds PreVote and CheckQuorum (§9.6 and §6.2 of the dissertation), learners, joint
+ * configurations, reads that bypass the log ({@code ReadQueue}, {@code Lease}), leadership transfer and flow control.
+ * {@code EtcdConformanceTest} runs etcd-raft's data-driven tests against this core and compares the output byte for
+ * byte.
  *
- * <p>Where we differ from etcd-raft: promises and messages are apart in every mode, and requests for votes are promises too; a lease runs
- * from when the last heartbeat that a quorum answered was sent, and a replica that may have promised one before it was restarted protects
- * the leader for an election timeout; a read that is passed on goes one step only; a leader answers a read without asking anybody only if
- * it is itself the one voter, and has committed an entry of its term; a leader that validates lets in no change which could not be applied;
- * a replica restores a snapshot from before it was added, as it would apply the entries that it stands for; a refused candidate is told what
- * is committed; a late answer does not end a probe that carries entries; and a leader may gather what its inputs make it send until the next work order.
+ * <p>Differences from etcd-raft:
+ *
+ * <ul>
+ *   <li>Promises are separate from other messages in every mode, and vote requests are promises too.
+ *   <li>A lease starts when the last heartbeat that a quorum acknowledged was sent. A restarted node may have
+ *       acknowledged a lease, so it ignores vote requests for one election timeout.
+ *   <li>A read request is forwarded at most once.
+ *   <li>Without a lease, a leader serves a read without contacting a quorum only if it is itself the only voter and has
+ *       committed an entry in its term.
+ *   <li>A leader that validates membership changes never appends a change that cannot be applied.
+ *   <li>A node restores a snapshot from before it was added, just as it would apply the entries in that snapshot.
+ *   <li>A vote rejection includes the voter's last committed entry.
+ *   <li>A stale response does not end a probe that carries entries.
+ *   <li>A leader can coalesce its appends until the next {@code Ready}.
+ * </ul>
  */
 @NullMarked
 package dev.ariadne.raft.core;

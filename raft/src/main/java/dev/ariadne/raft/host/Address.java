@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where a node listens: a name or number of a host, and a port. Resolved anew whenever it is used. */
+/** The address of a node: a host name or IP address, and a port. The host name is resolved again on every use. */
 public record Address(String host, int port) {
     private static final Pattern FORM =
             Pattern.compile("(?:http://)?(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):([0-9]{1,5})/?");
@@ -14,13 +14,13 @@ public record Address(String host, int port) {
     private static final int PORT_MAX = 65535;
 
     public Address {
-        checkArgument(port >= 0 && port <= PORT_MAX, "port %s is not within 0 to 65535", port);
+        checkArgument(port >= 0 && port <= PORT_MAX, "port must be between 0 and 65535, but is %s", port);
     }
 
     /**
-     * Reads {@code host:port} or {@code http://host:port}.
+     * Parses {@code host:port} or {@code http://host:port}.
      *
-     * @throws IllegalArgumentException if it is neither
+     * @throws IllegalArgumentException if the text has neither form
      */
     public static Address parse(String text) {
         Matcher form = FORM.matcher(text);
@@ -28,7 +28,7 @@ public record Address(String host, int port) {
         return new Address(form.group(1), Integer.parseInt(form.group(2)));
     }
 
-    /** Whether {@link #parse} would read it. */
+    /** Whether {@link #parse} accepts the text. */
     public static boolean isOne(String text) {
         Matcher form = FORM.matcher(text);
         return form.matches() && Integer.parseInt(form.group(2)) <= PORT_MAX;

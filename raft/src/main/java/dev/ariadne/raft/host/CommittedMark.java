@@ -16,11 +16,11 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * A note beside the log of how far it was committed, now and then. A log that lacks its last records looks like one that ends there; it is
- * found out because it ends before the note.
+ * A file next to the log in which the host periodically records the commit index. A log that lost its last records
+ * looks like a shorter log. The loss is detected because the log ends before this mark.
  *
- * <p>One line with a checksum, in a file with a leading dot, which is no part of the replica's
- * {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and one that is damaged or missing says nothing.
+ * <p>The file contains one line with a checksum. Its name starts with a dot, so it is not part of the node's
+ * {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and a corrupt or missing file is ignored.
  */
 public final class CommittedMark implements Closeable {
     private static final String FILE = ".committed";
@@ -35,12 +35,12 @@ public final class CommittedMark implements Closeable {
         this.file = file;
     }
 
-    /** Opens the note of a replica, to go on with it. */
+    /** Opens the mark of a node for writing. */
     public static CommittedMark open(Path directory, Identity self) throws IOException {
         return new CommittedMark(self.incarnation(), FileChannel.open(directory.resolve(FILE), CREATE, WRITE));
     }
 
-    /** How far the log in a directory was committed at least; zero if nothing is known of it. */
+    /** Returns a lower bound for the commit index of the log in a directory, or zero if no valid mark exists. */
     public static long read(Path directory, Identity self) throws IOException {
         Path path = directory.resolve(FILE);
         if (!Files.exists(path)) {
@@ -51,7 +51,7 @@ public final class CommittedMark implements Closeable {
         return isWhole && Long.parseLong(words[0]) == self.incarnation() ? Long.parseLong(words[1]) : 0;
     }
 
-    /** @param index of a committed entry that the log has on disk */
+    /** @param index the index of a committed entry that is durable in the log */
     public synchronized void write(long index) throws IOException {
         if (index > written && file.isOpen()) {
             file.write(ByteBuffer.wrap(line(number(incarnation), number(index)).getBytes(ISO_8859_1)), 0);
@@ -59,7 +59,7 @@ public final class CommittedMark implements Closeable {
         }
     }
 
-    /** Always as long, so that one note covers the one before. */
+    /** Pads the number to a fixed width, so that each mark overwrites the previous one completely. */
     private static String number(long value) {
         return Strings.padStart(Long.toString(value), DIGITS, '0');
     }

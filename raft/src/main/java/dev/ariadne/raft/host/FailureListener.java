@@ -2,14 +2,14 @@ package dev.ariadne.raft.host;
 
 import org.jspecify.annotations.Nullable;
 
-/** Learns, once, that a node has stopped for good; the process it ran in should end. Called on any thread. */
+/** Is notified once, on any thread, when a node has stopped permanently. The process should then exit. */
 @FunctionalInterface
 public interface FailureListener {
     /**
-     * The node has stopped.
+     * Called when the node has stopped.
      *
-     * @param reason one line
-     * @param bug what was thrown, if it stopped because of a mistake in the program rather than in the world
+     * @param reason a one-line description
+     * @param bug the exception if a programming error stopped the node; null for an external cause such as a disk error
      */
     void failed(String reason, @Nullable Throwable bug);
 }

@@ -9,13 +9,13 @@ import dev.ariadne.raft.storage.Identity;
 import java.util.zip.CRC32C;
 
 /**
- * How a replica introduces itself, in a fixed number of bytes: magic and version, cluster id, from, to, incarnation, peer port,
- * client port, whether it leads, CRC-32C of all that.
+ * The handshake with which a node identifies itself. It has a fixed size and contains: magic and version, cluster ID,
+ * from, to, incarnation, peer port, client port, leader flag, and a CRC-32C of these fields.
  *
- * @param to whom it means to talk to
- * @param peerPort where it listens for other nodes, on the host it comes from; 0 if it needs nobody to call back
- * @param clientPort where it serves clients, on the host of its peer address; 0 if nowhere
- * @param leads whether it leads the cluster now
+ * @param to the node that the sender expects at the other end
+ * @param peerPort the sender's port for peers, on the host that it connects from; 0 if it needs no connection back
+ * @param clientPort the sender's port for clients, on the host of its peer address; 0 if it serves no clients
+ * @param leads whether the sender is currently the leader
  */
 record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean leads) {
     static final int BYTES = Integer.BYTES + 4 * Long.BYTES + 4 * Integer.BYTES;
@@ -38,10 +38,10 @@ record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean lea
         ByteReader in = new ByteReader(bytes);
         int opening = in.int32("hello");
         if ((opening & 0xffff0000) != MAGIC) {
-            throw new CodecException("a hello cannot begin with " + Integer.toHexString(opening));
+            throw new CodecException("invalid handshake magic " + Integer.toHexString(opening));
         }
         if ((opening & 0xffff) != VERSION) {
-            throw new CodecException("a hello has version " + (opening & 0xffff) + ", not " + VERSION);
+            throw new CodecException("unsupported handshake version " + (opening & 0xffff) + ", expected " + VERSION);
         }
         long clusterId = in.int64("cluster id");
         NodeId from = RecordCodec.readNodeId(in);
@@ -51,13 +51,13 @@ record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean lea
         int clientPort = port(in, "client port");
         boolean leads = in.int32("leads") != 0;
         if (in.int32("checksum") != crc(bytes)) {
-            throw new CodecException("a hello does not match its checksum");
+            throw new CodecException("the handshake does not match its checksum");
         }
         in.end();
         return new Hello(new Identity(clusterId, from, incarnation), to, peerPort, clientPort, leads);
     }
 
-    /** Of one that does not lead. */
+    /** Creates the handshake of a node that is not the leader. */
     Hello(Identity from, NodeId to, int peerPort, int clientPort) {
         this(from, to, peerPort, clientPort, false);
     }
@@ -65,7 +65,7 @@ record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean lea
     private static int port(ByteReader in, String name) throws CodecException {
         int port = in.int32(name);
         if (port < 0 || port > PORT_MAX) {
-            throw new CodecException("a hello cannot have " + name + " " + port);
+            throw new CodecException("the handshake has an invalid " + name + " " + port);
         }
         return port;
     }

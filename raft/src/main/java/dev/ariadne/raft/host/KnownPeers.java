@@ -21,14 +21,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which incarnation of each peer this replica has met. The first one counts, until the membership says otherwise: it is on disk
- * before the first message is exchanged, so a peer that promised anything here is known here.
+ * Records the incarnation of each peer that this node has connected with. The first incarnation seen for an ID is
+ * trusted until the membership specifies another. It is written to disk before any message is exchanged, so every peer
+ * that has sent a vote or an acknowledgement to this node is on record.
  *
- * <p>Kept as a line of text for each peer and one with a checksum, in a file with a leading dot, which is no part of the replica's
- * {@link dev.ariadne.raft.storage.FileDisk}. Thread-safe.
+ * <p>The file has one line of text per peer and a line with a checksum. Its name starts with a dot, so it is not part
+ * of the node's {@link dev.ariadne.raft.storage.FileDisk}. Thread-safe.
  */
 public final class KnownPeers {
-    /** Far more than a cluster ever meets, as who leaves it is forgotten; without a bound, whoever calls could fill the disk. */
+    /**
+     * Far more peers than a cluster needs, because removed members are forgotten. Without a limit, incoming connections
+     * could fill the disk.
+     */
     static final int PEERS_MAX = 256;
 
     private static final String FILE = ".peers";
@@ -43,9 +47,9 @@ public final class KnownPeers {
     }
 
     /**
-     * Reads what is remembered in the directory of a replica.
+     * Loads the known peers from the data directory of a node.
      *
-     * @throws IOException if it is damaged: to talk to the wrong one is worse than to nobody
+     * @throws IOException if the file is corrupt, because trusting the wrong peer is worse than having no peers
      */
     public static KnownPeers open(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
@@ -54,7 +58,7 @@ public final class KnownPeers {
             String text = Files.readString(file, ISO_8859_1);
             int end = text.lastIndexOf(CHECKSUM);
             if (end < 0 || !text.substring(end).equals(checksum(text.substring(0, end)))) {
-                throw new IOException(file + " is damaged: its checksum does not match");
+                throw new IOException(file + " is corrupt: its checksum does not match");
             }
             for (String line : text.substring(0, end).lines().toList()) {
                 String[] words = line.split(" ", -1);
@@ -64,34 +68,34 @@ public final class KnownPeers {
         return new KnownPeers(file, incarnations);
     }
 
-    /** The last line, for what stands before it. */
+    /** Returns the checksum line for the preceding lines. */
     private static String checksum(String lines) {
         CRC32C crc = new CRC32C();
         crc.update(lines.getBytes(ISO_8859_1));
         return CHECKSUM + HexFormat.of().toHexDigits((int) crc.getValue()) + '\n';
     }
 
-    /** Whether nobody was ever met. */
+    /** Whether no peer is on record. */
     public synchronized boolean isEmpty() {
         return incarnations.isEmpty();
     }
 
-    /** Whether this incarnation was met. */
+    /** Whether this incarnation is on record for the ID. */
     synchronized boolean has(NodeId id, long incarnation) {
         Long known = incarnations.get(id);
         return known != null && known == incarnation;
     }
 
     /**
-     * Meets a peer.
+     * Checks the incarnation of a peer against the record, and records it if the ID is new.
      *
-     * @return null if it is welcome, else one line that says why not
-     * @throws IOException if it cannot be remembered
+     * @return null if the peer is accepted, otherwise a one-line reason
+     * @throws IOException if the record cannot be written
      */
     synchronized @Nullable String meet(NodeId id, long incarnation) throws IOException {
         Long known = incarnations.get(id);
         if (known == null && incarnations.size() >= PEERS_MAX) {
-            return PEERS_MAX + " others have been met, and node " + id + " is no member";
+            return PEERS_MAX + " peers are already known, and node " + id + " is not a member";
         } else if (known == null) {
             remember(id, incarnation);
         }
@@ -101,7 +105,7 @@ public final class KnownPeers {
                         + "; remove it from the cluster and add it again with this incarnation";
     }
 
-    /** Meets a peer that is the one to meet, whoever was met before. */
+    /** Records the incarnation of a peer, replacing any earlier record for its ID. */
     synchronized void remember(NodeId id, long incarnation) throws IOException {
         Long known = incarnations.get(id);
         if (known == null || known != incarnation) {
@@ -111,7 +115,7 @@ public final class KnownPeers {
         }
     }
 
-    /** Forgets who is no member any more, so that others can be met under their ids. */
+    /** Forgets removed members, so that other nodes can reuse their IDs. */
     synchronized void forget(Collection<NodeId> ids) throws IOException {
         Map<NodeId, Long> all = new TreeMap<>(incarnations);
         if (all.keySet().removeAll(ids)) {

@@ -8,36 +8,36 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What many threads put in and one takes out, all that is there at once, in the order in which it came.
+ * A FIFO queue for many producers and one consumer, which takes all queued items at once.
  *
- * <p>Putting something in is one compare-and-set, and the taker is woken only if it sleeps, once: between threads that keep each
- * other busy nobody waits for a lock, and hardly anybody has to be woken.
+ * <p>Adding an item costs one compare-and-set. The consumer is unparked only if it is sleeping, and only once. Busy
+ * threads therefore never wait for a lock and rarely need a wake-up.
  */
 final class Mailbox<T> {
     /**
-     * How long a taker that finds nothing lets other threads run and looks again, before it sleeps: about as long as it takes to fall
-     * asleep and be woken. Threads that keep each other busy so hardly ever sleep, and one that is idle loses next to nothing.
+     * The time for which a consumer with an empty queue yields and polls before it sleeps. It is about the cost of
+     * parking and unparking, so busy threads rarely sleep and an idle thread wastes almost nothing.
      */
     private static final long YIELD_NANOS = 20_000;
 
     /**
-     * A letter on top of those that came before it.
+     * An element of the linked stack of queued items.
      *
-     * @param height how many there are up to this one
+     * @param height the number of items in the stack up to and including this one
      */
-    private record Letter<T>(T content, @Nullable Letter<T> below, int height) {}
+    private record Item<T>(T content, @Nullable Item<T> below, int height) {}
 
-    private final AtomicReference<@Nullable Letter<T>> newest = new AtomicReference<>();
+    private final AtomicReference<@Nullable Item<T>> newest = new AtomicReference<>();
 
-    /** The taker, from before it looks whether it may sleep until somebody sees to it that it does not. */
+    /** The consumer, from just before it checks whether it may sleep until another thread wakes it. */
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
 
-    /** Puts in what must not be lost. */
+    /** Adds an item regardless of the queue length. */
     void add(T content) {
         offer(content, Integer.MAX_VALUE);
     }
 
-    /** Puts something in, unless {@code most} wait already. */
+    /** Adds an item, unless {@code most} items are already queued. */
     boolean offer(T content, int most) {
         boolean isIn = put(content, most);
         if (isIn) {
@@ -46,9 +46,9 @@ final class Mailbox<T> {
         return isIn;
     }
 
-    /** As {@link #offer}, and lets the taker sleep. */
+    /** Like {@link #offer}, but does not wake the consumer. */
     boolean put(T content, int most) {
-        Letter<T> below;
+        Item<T> below;
         int height;
         do {
             below = newest.get();
@@ -56,11 +56,11 @@ final class Mailbox<T> {
             if (height >= most) {
                 return false;
             }
-        } while (!newest.compareAndSet(below, new Letter<>(content, below, height + 1)));
+        } while (!newest.compareAndSet(below, new Item<>(content, below, height + 1)));
         return true;
     }
 
-    /** Wakes the taker, if it sleeps. */
+    /** Wakes the consumer if it is sleeping. */
     void wake() {
         Thread asleep = sleeper.get();
         if (asleep != null && sleeper.compareAndSet(asleep, null)) {
@@ -68,31 +68,30 @@ final class Mailbox<T> {
         }
     }
 
-    /** How much is there. */
     int size() {
-        Letter<T> top = newest.get();
+        Item<T> top = newest.get();
         return top == null ? 0 : top.height();
     }
 
-    /** Takes everything that is there, be it nothing. Only one thread at a time may. */
+    /** Removes and returns all queued items, possibly none. Only one thread at a time may call this. */
     List<T> takeAll() {
-        Letter<T> top = newest.getAndSet(null);
+        Item<T> top = newest.getAndSet(null);
         if (top == null) {
             return List.of();
         }
         List<T> contents = new ArrayList<>(top.height());
-        for (Letter<T> letter = top; letter != null; letter = letter.below()) {
-            contents.add(letter.content());
+        for (Item<T> item = top; item != null; item = item.below()) {
+            contents.add(item.content());
         }
         Collections.reverse(contents);
         return contents;
     }
 
     /**
-     * Waits until something is there, or so many nanoseconds have passed, or, rarely, for no reason at all. Only the thread that
-     * takes may.
+     * Waits until an item is queued or the timeout expires. It may rarely return spuriously. Only the consumer may call
+     * this.
      *
-     * @throws InterruptedException if that thread is interrupted, which nobody should do
+     * @throws InterruptedException if the consumer is interrupted, which must not happen
      */
     void await(long nanos) throws InterruptedException {
         if (!appears(Math.min(nanos, YIELD_NANOS))) {
@@ -100,7 +99,7 @@ final class Mailbox<T> {
         }
     }
 
-    /** As {@link #await}, but sleeps at once, for where others can use the processor. */
+    /** Like {@link #await}, but sleeps immediately, to leave the processor to other threads. */
     void sleep(long nanos) throws InterruptedException {
         sleeper.set(Thread.currentThread());
         if (newest.get() == null) {
@@ -112,7 +111,10 @@ final class Mailbox<T> {
         }
     }
 
-    /** Whether something is there, or appears while others run. What they do meanwhile is the scheduler's affair: only speed depends on it. */
+    /**
+     * Yields until an item is queued or the time is up, and returns whether an item is queued. Only performance depends
+     * on how the scheduler handles the yield.
+     */
     @SuppressWarnings("ThreadPriorityCheck")
     private boolean appears(long nanos) {
         for (long start = System.nanoTime(); newest.get() == null; Thread.yield()) {

@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A disk of which somebody learns how long the syncs of its files take. */
+/** A {@link Disk} decorator that reports the duration of each file sync. */
 public final class MeasuredDisk implements Disk {
     private final Disk disk;
     private final LongConsumer syncNanos;
 
-    /** @param syncNanos is called on the thread that syncs, and must not hold it up */
+    /** @param syncNanos is called on the syncing thread and must not block */
     public MeasuredDisk(Disk disk, LongConsumer syncNanos) {
         this.disk = disk;
         this.syncNanos = syncNanos;

@@ -12,50 +12,56 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread that runs one node. Inputs queue up; the loop takes all that are there, hands them to the node, and flushes once,
- * so that whatever arrived together is written, synced and sent together. It needs no timer for that: under load batches grow by
- * themselves.
+ * An event loop that runs one node on one thread. In each <em>turn</em>, the loop takes all queued inputs, passes them
+ * to the node, and flushes once. Inputs that arrive together are therefore written, synced and sent together. Batching
+ * needs no timer, because batches grow under load.
  *
- * <p>To wake a thread costs more than a small turn, and takes longer. So a node may allow other threads to run turns while the loop's own
- * sleeps: see {@link Node#mayChangeThreads}.
+ * <p>Waking a thread costs more CPU time and latency than a small turn. A node can therefore allow other threads to run
+ * turns while the loop's thread sleeps; see {@link Node#mayChangeThreads}.
  *
- * <p>The node is built before its loop starts, since it needs the loop's clock and workers, and belongs to the loop from then on.
+ * <p>Create the node before starting the loop, because the node needs the loop's clock and workers. After the start,
+ * only the loop may access the node.
  */
 public final class NodeLoop implements Closeable {
-    /** What a loop runs; only its thread calls, unless {@link #mayChangeThreads}. */
+    /** The node that a loop runs. Only the loop's thread calls it, unless {@link #mayChangeThreads} returns true. */
     public interface Node {
         /**
-         * Whether turns may also run on threads that {@link #bring} an input, and on those of the workers. There is one turn at a time all the
-         * same, and each sees what those before it have done. None may wait for such a thread.
+         * Whether turns may also run on worker threads and on threads that call {@link #bring}. Turns still run one at
+         * a time, and each sees the effects of the previous turns. A turn must not wait for any of these threads.
          */
         default boolean mayChangeThreads() {
             return false;
         }
 
-        /** Does what is due. Comes before the inputs of the same turn. */
+        /** Runs the timers that are due. Called before the inputs of the same turn. */
         void wake(long now);
 
-        /** When {@link #wake} has something to do next. */
+        /** Returns the time at which {@link #wake} should be called next. */
         long nextWake();
 
-        /** Hands out what the inputs have made. */
+        /** Emits the output that the inputs of this turn have produced. */
         void flush();
 
-        /** Why the node has stopped by itself; null while it runs. */
+        /** Returns the reason why the node has stopped itself, or null while it is running. */
         @Nullable
         String failure();
 
-        /** It is over; whoever waits for the node is told so, and whoever still comes. Called once, last but for leftover inputs. */
+        /**
+         * Stops the node, which must fail all pending and future requests. Called once. Only inputs that are still
+         * queued run after it.
+         */
         void stop(String reason);
     }
 
-    /** Inputs from outside that may wait; answers of the node's own workers always get in. */
+    /** The maximum number of queued external inputs. Results from the node's own workers are always accepted. */
     private static final int INPUTS_MAX = 4096;
 
-    /** Inputs between two flushes, so that a flood cannot hold up ticks. */
+    /** The maximum number of inputs between two flushes, so that a flood cannot delay ticks. */
     private static final int BATCH_MAX = 512;
 
-    /** Turns that another thread runs in a row, since something comes during each; then the loop's own goes on. */
+    /**
+     * The maximum number of consecutive turns on another thread. If inputs keep arriving, the loop's thread takes over.
+     */
     private static final int LENT_TURNS_MAX = 3;
 
     private record End(String reason, @Nullable Throwable bug, boolean failed) {}
@@ -66,19 +72,22 @@ public final class NodeLoop implements Closeable {
     private final long origin;
     private final Mailbox<LongConsumer> inputs = new Mailbox<>();
 
-    /** Held by whoever runs a turn, and by the loop's thread whenever it is awake. */
+    /** Held by the thread that runs a turn, and by the loop's thread whenever it is awake. */
     private final ReentrantLock turns = new ReentrantLock();
 
-    /** Taken, and waiting for one of the next turns. Guarded by {@link #turns}, like the next two. */
+    /** Inputs taken from the mailbox that wait for a turn. Guarded by {@link #turns}, as are the next two fields. */
     private final Queue<LongConsumer> taken = new ArrayDeque<>();
 
-    /** Whose turns other threads may run; null if they may not, or the loop does not run. Volatile for {@link #isLent} alone. */
+    /**
+     * The node, if other threads may run its turns and the loop is running; otherwise null. Volatile only for
+     * {@link #isLent}.
+     */
     private volatile @Nullable Node lent;
 
-    /** When the loop's thread wakes by itself, if it sleeps. */
+    /** The time at which the loop's thread wakes up if it is sleeping. */
     private long sleepsUntil;
 
-    /** Why the loop ends; null while it goes on. Written once. */
+    /** The reason for ending the loop; null while it runs. Written once. */
     private final AtomicReference<@Nullable End> end = new AtomicReference<>();
 
     private @Nullable Thread thread;
@@ -87,7 +96,7 @@ public final class NodeLoop implements Closeable {
         this(name, listener, System::nanoTime);
     }
 
-    /** @param clock gives monotonic nanoseconds, of which {@link System#nanoTime} is the right one */
+    /** @param clock returns monotonic nanoseconds; use {@link System#nanoTime} in production */
     public NodeLoop(String name, FailureListener listener, LongSupplier clock) {
         this.name = name;
         this.listener = listener;
@@ -95,23 +104,23 @@ public final class NodeLoop implements Closeable {
         this.origin = clock.getAsLong();
     }
 
-    /** Monotonic nanoseconds since this loop was made. */
+    /** Returns the monotonic nanoseconds since this loop was created. */
     public long now() {
         return clock.getAsLong() - origin;
     }
 
     /**
-     * Queues an input from outside; it will run on the loop and get the time then.
+     * Queues an external input. It runs on the loop and receives the current time.
      *
-     * @return false if it is lost because too much waits already, or the loop has ended
+     * @return false if the input was dropped because the queue is full or the loop has ended
      */
     public boolean offer(LongConsumer input) {
         return end.get() == null && inputs.offer(input, INPUTS_MAX);
     }
 
     /**
-     * As {@link #offer}, for a thread that may run a turn if the node allows it: then the input has run when this returns, unless another
-     * turn was under way.
+     * Like {@link #offer}, but runs the turn on the calling thread if the node allows it. The input has then run when
+     * this method returns, unless another turn was in progress.
      */
     public boolean bring(LongConsumer input) {
         boolean isIn = end.get() == null && inputs.put(input, INPUTS_MAX);
@@ -121,31 +130,34 @@ public final class NodeLoop implements Closeable {
         return isIn;
     }
 
-    /** Whether other threads run turns. */
+    /** Whether other threads may run turns. */
     boolean isLent() {
         return lent != null;
     }
 
-    /** How many inputs wait for the loop to take them. */
+    /** Returns the number of queued inputs. */
     public int queued() {
         return inputs.size();
     }
 
-    /** Queues an answer to the node, which must not be lost. */
+    /** Queues an input that must not be dropped. */
     void post(LongConsumer answer) {
         inputs.add(answer);
     }
 
-    /** As {@link #post}, for a thread that calls {@link #runOrWake} when it has put in all it has. */
+    /** Like {@link #post}, but does not wake the loop. The caller must call {@link #runOrWake} after its last input. */
     void put(LongConsumer answer) {
         inputs.put(answer, Integer.MAX_VALUE);
     }
 
-    /** Sees to it that what was put in is done: by turns on this thread if the loop's own sleeps and the node allows it. */
+    /**
+     * Ensures that queued inputs run: on this thread if the loop's thread sleeps and the node allows it, or by waking
+     * the loop.
+     */
     void runOrWake() {
         for (int i = 0; i < LENT_TURNS_MAX && isLent(); i++) {
             if (turns.isHeldByCurrentThread() || !turns.tryLock()) {
-                return; // whoever has the turn looks for more when it is over
+                return; // the thread that runs the current turn checks for more inputs afterwards
             }
             boolean isSooner;
             try {
@@ -164,7 +176,7 @@ public final class NodeLoop implements Closeable {
         inputs.wake();
     }
 
-    /** Runs a turn, and returns whether the loop's own thread has to wake sooner than it means to. */
+    /** Runs a turn, and returns whether the loop's thread must wake up earlier than planned. */
     private boolean lendThread() {
         Node node = lent;
         if (node == null || end.get() != null) {
@@ -181,25 +193,25 @@ public final class NodeLoop implements Closeable {
 
     /** Starts the thread. */
     public void start(Node node) {
-        checkState(thread == null, "%s runs already", name);
+        checkState(thread == null, "%s is already running", name);
         Thread started = new Thread(() -> run(node), name);
         started.setDaemon(true);
         thread = started;
         started.start();
     }
 
-    /** Ends the loop because something that the node cannot do without has failed. Any thread; the first reason counts. */
+    /** Ends the loop because an essential component has failed. Any thread may call this; the first reason is kept. */
     public void fail(String reason, @Nullable Throwable bug) {
         end(new End(reason, bug, true));
     }
 
-    /** Stops the node and waits until it has stopped; this is no failure. */
+    /** Stops the node and waits for it. The failure listener is not notified. */
     @Override
     public void close() {
         end(new End("it was stopped", null, false));
         Thread running = thread;
         if (running != null && !turns.isHeldByCurrentThread()) {
-            Joining.join(running);
+            ThreadJoiner.join(running);
         }
     }
 
@@ -244,7 +256,7 @@ public final class NodeLoop implements Closeable {
         }
     }
 
-    /** Until there is something to do for this thread. */
+    /** Sleeps until an input arrives or a timer is due. */
     private void sleep(Node node) throws InterruptedException {
         boolean isAlone = lent == null;
         sleepsUntil = node.nextWake();
@@ -275,7 +287,7 @@ public final class NodeLoop implements Closeable {
         }
     }
 
-    /** What is queued still gets its answer: that of a stopped node. */
+    /** Stops the node and then runs the queued inputs, so that each gets the response of a stopped node. */
     private void stop(Node node, String reason) {
         node.stop(reason);
         taken.addAll(inputs.takeAll());

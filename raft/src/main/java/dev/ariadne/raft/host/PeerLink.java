@@ -23,12 +23,15 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one peer: a thread that dials and introduces itself, and a queue of what it has to write. Over plain TCP the sender writes what
- * goes out without waiting, and leaves only the rest to them. What does not fit into the queue, and what is sent while there is no
- * connection, is lost, as messages may be.
+ * The outgoing connection to one peer, with a send queue and a thread that connects, performs the handshake and drains
+ * the queue. Over plain TCP, the sending thread writes as much as it can without blocking and queues only the rest.
+ * Messages are dropped if the queue is full or there is no connection, which Raft tolerates.
  */
 final class PeerLink {
-    /** The answer to a hello: another hello, or a line that says why there is none. */
+    /**
+     * The first byte of a handshake response. It is followed by the peer's {@link Hello} or by the reason for a
+     * rejection.
+     */
     static final int WELCOME = 1;
 
     static final int REFUSED = 0;
@@ -41,49 +44,52 @@ final class PeerLink {
     private static final long BACKOFF_MILLIS_MIN = 20;
     private static final long BACKOFF_MILLIS_MAX = 1_000;
 
-    /** How soon an idle link notices that its peer has gone, so that the next message, perhaps for a vote, gets through. */
+    /**
+     * The interval at which an idle link checks that its peer is still there, so that the next message, which may be a
+     * vote request, is not lost.
+     */
     private static final long IDLE_MILLIS = 100;
 
     private final NodeId peer;
     private final Wire wire;
     private final Address address;
 
-    /** What it says whenever it has dialled. */
+    /** Supplies the handshake for each new connection. */
     private final Supplier<Hello> hello;
 
-    /** Says in one line why not, if who answers is not the one to talk to. */
+    /** Checks the peer's handshake. Returns a one-line reason to reject the peer, or null. */
     private final Function<Hello, @Nullable String> admission;
 
     private final Consumer<String> refusals;
     private final Consumer<NodeId> disconnected;
     private final Thread thread;
-    private final ArrayBlockingQueue<Parcel> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
+    private final ArrayBlockingQueue<Outgoing> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
 
-    /** Messages that were queued and are not written yet as a whole: whatever comes after them has to wait. */
+    /** The number of queued messages that are not completely written yet. Later messages must queue behind them. */
     private final AtomicInteger unwritten = new AtomicInteger();
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Null while there is no connection, and nothing is queued then. Guarded by this. */
+    /** Null while there is no connection, in which case nothing is queued. Guarded by this. */
     private @Nullable PeerOutput output;
 
-    /** Of the two ends of {@link #output}. */
+    /** The cluster ID of both ends of {@link #output}. */
     private long clusterId;
 
     private volatile @Nullable Socket socket;
 
-    /** Why there was no connection when it last dialled; null while there is one, and before. */
+    /** The reason why the last connection attempt failed; null while connected and before the first attempt. */
     private volatile @Nullable String trouble;
 
-    /** Messages for which there was no room. */
+    /** The number of messages dropped because the queue was full. */
     private final AtomicLong dropped = new AtomicLong();
 
     /**
-     * Something to write.
+     * A message in the send queue.
      *
-     * @param rest of its frame, if a part has gone out already; else null
+     * @param rest the rest of the frame if part of it has been written already, otherwise null
      */
-    private record Parcel(Message message, @Nullable ByteBuffer rest) {}
+    private record Outgoing(Message message, @Nullable ByteBuffer rest) {}
 
     PeerLink(
             NodeId peer,
@@ -110,7 +116,7 @@ final class PeerLink {
         thread.start();
     }
 
-    /** Does not wait for the peer. */
+    /** Sends or queues a message without blocking on the peer. */
     synchronized void send(Message message) {
         PeerOutput open = output;
         if (open == null) {
@@ -125,7 +131,7 @@ final class PeerLink {
             }
         }
         unwritten.incrementAndGet();
-        if (!queue.offer(new Parcel(message, rest))) {
+        if (!queue.offer(new Outgoing(message, rest))) {
             unwritten.decrementAndGet();
             dropped.incrementAndGet();
         }
@@ -135,7 +141,7 @@ final class PeerLink {
         return ByteBuffer.wrap(MessageCodec.encode(clusterId, message));
     }
 
-    /** On the link's thread, while it writes nothing. */
+    /** Switches to a new connection, or to none. Called on the link's thread while it is not writing. */
     private synchronized void connected(@Nullable PeerOutput begun, long cluster) {
         output = begun;
         clusterId = cluster;
@@ -151,21 +157,21 @@ final class PeerLink {
         return address;
     }
 
-    /** Why the peer cannot be reached, in one line that names it; null if it can, or nobody has tried. */
+    /** Returns a one-line reason why the peer is unreachable, or null if it is reachable or no attempt was made yet. */
     @Nullable
     String trouble() {
         return trouble;
     }
 
-    /** Ends it, without waiting for that. */
+    /** Closes the link without waiting for its thread. */
     void hangUp() {
         closed.countDown();
         TcpTransport.close(socket);
     }
 
-    /** Waits until it has ended. */
+    /** Waits for the link's thread to end. */
     void join() {
-        Joining.join(thread);
+        ThreadJoiner.join(thread);
     }
 
     private void run() {
@@ -186,7 +192,7 @@ final class PeerLink {
         return closed.getCount() == 0;
     }
 
-    /** Returns, once the connection is over, whether there was one. */
+    /** Connects and sends until the connection ends. Returns whether the handshake succeeded. */
     private boolean connectAndPump() throws InterruptedException {
         boolean welcome = false;
         try (Socket dialled = wire.newSocket()) {
@@ -215,7 +221,7 @@ final class PeerLink {
             }
         } catch (IOException gone) {
             trouble = "node " + peer + " at " + address + " cannot be reached: "
-                    + (gone.getMessage() == null ? "it ended the connection" : gone.getMessage());
+                    + (gone.getMessage() == null ? "it closed the connection" : gone.getMessage());
             return welcome;
         } finally {
             connected(null, 0);
@@ -233,28 +239,28 @@ final class PeerLink {
         int answer = in.readUnsignedByte();
         if (answer == REFUSED) {
             byte[] reason = in.readNBytes(REFUSAL_BYTES_MAX);
-            return "node " + peer + " at " + address + " refuses the connection: " + new String(reason, UTF_8);
+            return "node " + peer + " at " + address + " rejected the connection: " + new String(reason, UTF_8);
         }
         try {
             Hello welcome = Hello.decode(in.readNBytes(Hello.BYTES));
             return welcome.from().nodeId().equals(peer)
                     ? admission.apply(welcome)
-                    : "at " + address + " there is node " + welcome.from().nodeId() + ", not node " + peer;
+                    : "the peer at " + address + " is node " + welcome.from().nodeId() + ", not node " + peer;
         } catch (CodecException e) {
-            return "at " + address + " there is no node of this version: " + e.getMessage();
+            return "the peer at " + address + " is not a node of this version: " + e.getMessage();
         }
     }
 
-    /** Writes what is queued; flushes when the queue is empty, so that what was sent together travels together. */
+    /** Writes queued messages, and flushes when the queue is empty so that consecutive messages share packets. */
     private void pump(PeerOutput out) throws IOException, InterruptedException {
         while (!isClosed()) {
-            Parcel parcel = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
-            if (parcel == null) {
+            Outgoing outgoing = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+            if (outgoing == null) {
                 out.checkAlive();
                 continue;
             }
-            for (; parcel != null; parcel = queue.poll()) {
-                out.write(parcel.rest == null ? frame(parcel.message) : parcel.rest);
+            for (; outgoing != null; outgoing = queue.poll()) {
+                out.write(outgoing.rest == null ? frame(outgoing.message) : outgoing.rest);
                 unwritten.decrementAndGet();
             }
             out.flush();

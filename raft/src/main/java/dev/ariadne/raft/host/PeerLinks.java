@@ -29,20 +29,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a replica is connected with: its links to the others, and the connections on which they call it.
+ * Manages the outgoing links and the incoming connections of a node. Thread-safe.
  *
- * <p>Every member has a link to its address in the book. When its contact changes, everything that was connected under its id is
- * hung up, so that whoever is there is met again under the new one; but not if the book only says by now who has been met. A guest is somebody without such a link who calls by a link of
- * its own, as a leader does of whom this replica has not heard yet. It is called back where it says that it listens, for as long as
- * its own connection lasts or until the book names it.
+ * <p>Every member has a link to its address in the address book. If a member's contact changes, all connections with
+ * its ID are closed, so that the peer is checked against the new contact. They stay open if the change only records the
+ * incarnation that is already connected.
  *
- * <p>A stranger is a leader under the id of a member, but of another incarnation: it may have replaced the member, and the entries that
- * say so not be here yet. It is a guest beside the member. Only what a leader says is heard of it, and only answers to that are sent to
- * it, and not to it alone: they are no secret, and mean nothing to who does not lead. It gets no votes, which could then count for two.
- * Thread-safe.
+ * <p>A <em>guest</em> is a peer that connects but has no such link, for example a leader that this node has not heard
+ * of yet. This node connects back to the port in the guest's handshake. That link lasts until the guest disconnects or
+ * appears in the address book.
+ *
+ * <p>An <em>unrecognized leader</em> is a leader with the ID of a member but a different incarnation. It may have
+ * replaced the member in entries that this node has not received yet. It is treated as a guest, in addition to the
+ * member. Only leader messages are accepted from it, and only the responses to those are sent to it. The member
+ * receives these responses too, which is harmless because they are not secret and only a leader acts on them. An
+ * unrecognized leader never receives a vote, because two nodes could then count that vote.
  */
 final class PeerLinks {
-    /** More than a cluster has members; when there is one more, the oldest is hung up, and may come again. */
+    /** More than the members of any cluster. An additional guest evicts the oldest, which may reconnect. */
     static final int GUESTS_MAX = 16;
 
     private final PeerPolicy policy;
@@ -52,25 +56,27 @@ final class PeerLinks {
     private final Consumer<NodeId> disconnected;
     private final FailureListener failures;
 
-    /** At most one for each id. Changed under the lock, read without it. */
+    /** At most one link per ID. Modified under the lock, read without it. */
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
 
-    /** The open connection that each node dialled last. */
+    /** The latest open incoming connection from each node. */
     private final Map<NodeId, Socket> incoming = new TreeMap<>();
 
-    /** Another leader than the member of its id, on the connection that it dialled, and the link to answer it. */
-    private record Stranger(Identity who, Socket incoming, PeerLink link) {}
+    /**
+     * A leader whose incarnation differs from the member's, with its incoming connection and the link for responses.
+     */
+    private record UnrecognizedLeader(Identity identity, Socket incoming, PeerLink link) {}
 
-    /** The oldest first. Changed under the lock, read without it. */
-    private final List<Stranger> strangers = new CopyOnWriteArrayList<>();
+    /** Oldest first. Modified under the lock, read without it. */
+    private final List<UnrecognizedLeader> unrecognized = new CopyOnWriteArrayList<>();
 
-    /** Whose links are those of guests, the oldest first. Invariant: each has a link and an incoming connection. */
+    /** The IDs of the guests, oldest first. Invariant: each has a link and an incoming connection. */
     private final Set<NodeId> guests = new LinkedHashSet<>();
 
     private AddressBook book = AddressBook.EMPTY;
     private boolean closed;
 
-    /** What was dropped on links that are no more. */
+    /** The number of messages dropped by links that have been closed. */
     private long dropped;
 
     PeerLinks(
@@ -88,22 +94,22 @@ final class PeerLinks {
         this.failures = failures;
     }
 
-    /** Whether this replica leads from now on. */
+    /** Sets whether this node is the leader. */
     void leads(boolean now) {
         policy.leads(now);
     }
 
-    /** Follows the membership, which also decides who is let in. */
+    /** Updates the membership, which determines both the outgoing links and the peers that are admitted. */
     synchronized void members(AddressBook next) {
         try {
             policy.members(next);
         } catch (IOException e) {
-            refusals.accept("who is no member any more cannot be forgotten: " + e.getMessage());
+            refusals.accept("cannot delete removed members from the known peers: " + e.getMessage());
         }
         dial(next);
     }
 
-    /** Dials all these and nobody else. */
+    /** Opens links to the given members, and closes the links to former members. */
     synchronized void dial(AddressBook next) {
         if (closed) {
             return;
@@ -156,7 +162,9 @@ final class PeerLinks {
             hangUp(link);
         }
         TcpTransport.close(incoming.remove(id));
-        strangers.stream().filter(stranger -> stranger.who.nodeId().equals(id)).forEach(this::hangUp);
+        unrecognized.stream()
+                .filter(leader -> leader.identity.nodeId().equals(id))
+                .forEach(this::hangUp);
     }
 
     private void hangUp(PeerLink link) {
@@ -164,16 +172,16 @@ final class PeerLinks {
         dropped += link.dropped();
     }
 
-    private void hangUp(Stranger stranger) {
-        strangers.remove(stranger);
-        hangUp(stranger.link);
-        TcpTransport.close(stranger.incoming);
+    private void hangUp(UnrecognizedLeader leader) {
+        unrecognized.remove(leader);
+        hangUp(leader.link);
+        TcpTransport.close(leader.incoming);
     }
 
-    /** Lets in who has called, or says in one line why not. */
+    /** Admits an incoming connection and returns null, or returns a one-line reason for rejecting it. */
     synchronized @Nullable String arrive(Hello hello, Socket socket) {
         if (closed) {
-            return "node " + policy.self().nodeId() + " stops";
+            return "node " + policy.self().nodeId() + " is shutting down";
         }
         String objection = policy.admit(hello);
         if (objection != null && hello.peerPort() != 0 && policy.isStrangeLeader(hello)) {
@@ -186,7 +194,7 @@ final class PeerLinks {
         }
         NodeId id = hello.from().nodeId();
         if (guests.contains(id)) {
-            hangUp(id); // it may listen elsewhere by now
+            hangUp(id); // its address may have changed
         }
         TcpTransport.close(incoming.put(id, socket));
         if (!links.containsKey(id) && hello.peerPort() != 0) {
@@ -194,32 +202,35 @@ final class PeerLinks {
                 hangUp(guests.iterator().next());
             }
             guests.add(id);
-            // No port to call back: it would be a guest of the guest, and neither would ever leave.
+            // Announce no port. Otherwise this node would become a guest of its guest, and neither would ever
+            // disconnect.
             dial(id, 0, addressOf(hello, socket));
         }
         return null;
     }
 
-    private void arrive(Identity stranger, Address address, Socket socket) {
-        strangers.stream().filter(known -> known.who.equals(stranger)).forEach(this::hangUp);
-        if (strangers.size() == GUESTS_MAX) {
-            hangUp(strangers.get(0));
+    private void arrive(Identity leader, Address address, Socket socket) {
+        unrecognized.stream().filter(known -> known.identity.equals(leader)).forEach(this::hangUp);
+        if (unrecognized.size() == GUESTS_MAX) {
+            hangUp(unrecognized.get(0));
         }
         PeerLink link = link(
-                stranger.nodeId(),
+                leader.nodeId(),
                 0,
                 address,
-                welcome -> welcome.from().equals(stranger) ? null : "at " + address + " there is not " + stranger);
-        strangers.add(new Stranger(stranger, socket, link));
+                welcome -> welcome.from().equals(leader) ? null : "the peer at " + address + " is not " + leader);
+        unrecognized.add(new UnrecognizedLeader(leader, socket, link));
     }
 
     private static Address addressOf(Hello hello, Socket socket) {
         return new Address(InetAddresses.toUriString(socket.getInetAddress()), hello.peerPort());
     }
 
-    /** Whether who came by this connection is a stranger, of whom {@link #isOfLeader} messages are heard and no others. */
-    boolean isStranger(Socket socket) {
-        return strangers.stream().anyMatch(stranger -> stranger.incoming == socket);
+    /**
+     * Whether the connection is from an unrecognized leader, from which only {@link #isOfLeader} messages are accepted.
+     */
+    boolean isUnrecognizedLeader(Socket socket) {
+        return unrecognized.stream().anyMatch(leader -> leader.incoming == socket);
     }
 
     static boolean isOfLeader(Message message) {
@@ -232,9 +243,9 @@ final class PeerLinks {
                 || message instanceof SnapshotChunkResponse;
     }
 
-    /** A connection that may have been let in is over. */
+    /** Cleans up after an incoming connection has ended, whether or not it was admitted. */
     synchronized void leave(NodeId id, Socket socket) {
-        strangers.stream().filter(stranger -> stranger.incoming == socket).forEach(this::hangUp);
+        unrecognized.stream().filter(leader -> leader.incoming == socket).forEach(this::hangUp);
         if (incoming.remove(id, socket) && guests.contains(id)) {
             hangUp(id);
         }
@@ -245,14 +256,14 @@ final class PeerLinks {
         if (link != null) {
             link.send(message);
         }
-        for (Stranger stranger : strangers) {
-            if (stranger.who.nodeId().equals(message.to()) && isForLeader(message)) {
-                stranger.link.send(message);
+        for (UnrecognizedLeader leader : unrecognized) {
+            if (leader.identity.nodeId().equals(message.to()) && isForLeader(message)) {
+                leader.link.send(message);
             }
         }
     }
 
-    /** Where a node serves clients; null while it is not known. */
+    /** Returns the client address of a node, or null if it is unknown. */
     @Nullable
     Address clientAddress(NodeId id) {
         PeerLink link = links.get(id);
@@ -262,14 +273,14 @@ final class PeerLinks {
                 : new Address(link.address().host(), clientPort);
     }
 
-    /** Why a member cannot be reached, in one line that names it; null if it can, or nobody has tried. */
+    /** Returns a one-line reason why a member is unreachable, or null if it is reachable or no attempt was made yet. */
     @Nullable
     String trouble(NodeId id) {
         PeerLink link = links.get(id);
         return link == null ? null : link.trouble();
     }
 
-    /** Messages so far for which there was no room. */
+    /** Returns the number of messages dropped because a send queue was full. */
     synchronized long dropped() {
         return dropped + links.values().stream().mapToLong(PeerLink::dropped).sum();
     }
@@ -281,8 +292,8 @@ final class PeerLinks {
     private synchronized List<PeerLink> hangUpAll() {
         closed = true;
         List<PeerLink> all = new ArrayList<>(links.values());
-        strangers.forEach(stranger -> all.add(stranger.link));
-        strangers.forEach(this::hangUp);
+        unrecognized.forEach(leader -> all.add(leader.link));
+        unrecognized.forEach(this::hangUp);
         List.copyOf(Sets.union(links.keySet(), incoming.keySet())).forEach(this::hangUp);
         return all;
     }

@@ -11,29 +11,34 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** Where a link writes its frames, once the two ends have introduced themselves. */
+/** The output to which a link writes its frames after the handshake. */
 interface PeerOutput {
-    /** Whether {@link #begin} writes anything. */
+    /** Whether {@link #begin} can write without blocking. If not, it writes nothing. */
     boolean isDirect();
 
-    /** Writes as much as goes out without waiting, and takes that from the buffer. If it fails, {@link #write} will fail as well. */
+    /**
+     * Writes and consumes as many bytes as possible without blocking. An error is reported by the next {@link #write}.
+     */
     void begin(ByteBuffer frame);
 
-    /** Writes all of it, or keeps it until {@link #flush}. */
+    /** Writes the whole frame, or buffers it until {@link #flush}. */
     void write(ByteBuffer frame) throws IOException;
 
     void flush() throws IOException;
 
-    /** Throws if the peer has gone: it says nothing after its hello, so all that can be read is the end. */
+    /**
+     * Throws if the peer has disconnected. A peer sends nothing after the handshake, so any readable event means the
+     * end.
+     */
     void checkAlive() throws IOException;
 
-    /** On a connection that is used for nothing else from now on. */
+    /** Returns the output for a connection. The caller must not use the connection for anything else afterwards. */
     static PeerOutput on(Socket talk) throws IOException {
         SocketChannel channel = talk.getChannel();
         return channel == null ? new Blocking(talk) : new Direct(channel);
     }
 
-    /** TCP as it is. */
+    /** Non-blocking output for plain TCP. */
     final class Direct implements PeerOutput {
         private static final long ROOM_MILLIS_MAX = 100;
 
@@ -55,7 +60,7 @@ interface PeerOutput {
             try {
                 var unused = channel.write(frame);
             } catch (IOException gone) {
-                // the frame goes to who will notice
+                // The frame is queued for the link's thread, which will detect the error.
             }
         }
 
@@ -68,7 +73,7 @@ interface PeerOutput {
             }
         }
 
-        /** Rarely, so no selector is kept for it. */
+        /** Waits for space in the socket buffer. This is rare, so the selector is not kept. */
         private void awaitRoom() throws IOException {
             try (Selector selector = Selector.open()) {
                 channel.register(selector, SelectionKey.OP_WRITE);
@@ -82,12 +87,12 @@ interface PeerOutput {
         @Override
         public void checkAlive() throws IOException {
             if (channel.read(end.clear()) != 0) {
-                throw new EOFException("the other end has closed the connection, or speaks out of turn");
+                throw new EOFException("the peer closed the connection or sent unexpected data");
             }
         }
     }
 
-    /** What stands above TCP and may have to wait for the other end. */
+    /** Blocking output for TLS, in which a write may have to wait for the peer. */
     final class Blocking implements PeerOutput {
         private static final int BUFFER_BYTES = 64 << 10;
 
@@ -122,7 +127,7 @@ interface PeerOutput {
         public void checkAlive() throws IOException {
             try {
                 int read = talk.getInputStream().read();
-                throw new EOFException("the other end has closed the connection, saying " + read);
+                throw new EOFException("the peer closed the connection or sent unexpected data: read returned " + read);
             } catch (SocketTimeoutException alive) {
                 talk.setSoTimeout(1);
             }

@@ -11,11 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whom a replica talks to; the same on the calling and the called side.
+ * Decides which peers a node accepts, for both incoming and outgoing connections. Thread-safe.
  *
- * <p>What the book says of an incarnation holds. Where it says nothing, be it that the member's is not given or that there is no
- * such member, the first to come counts. So who is to replace a member under its id, while the old machine may still come, is
- * added with its incarnation. A leader that comes as another incarnation is a stranger: see {@link PeerLinks}. Thread-safe.
+ * <p>If the address book has an incarnation for an ID, only that incarnation is accepted. If the contact has no
+ * incarnation or the ID is not a member, the first incarnation that connects is accepted. A node that replaces a member
+ * under the same ID must therefore be added with its incarnation if the old node might still connect. For a leader with
+ * a different incarnation, see {@link PeerLinks}.
  */
 final class PeerPolicy {
     private final Identity self;
@@ -37,27 +38,27 @@ final class PeerPolicy {
         return self;
     }
 
-    /** Where this replica serves clients; 0 if nowhere. */
+    /** Returns this node's client port, or 0 if it serves no clients. */
     int clientPort() {
         return clientPort;
     }
 
-    /** Whether this is what has been met under the id. */
+    /** Whether this incarnation is on record for the ID. */
     boolean hasMet(NodeId id, long incarnation) {
         return known.has(id, incarnation);
     }
 
-    /** What to say to another node; with the port to call back, or 0. */
+    /** Returns the handshake for another node. {@code peerPort} is the port for connecting back, or 0. */
     Hello hello(NodeId to, int peerPort) {
         return new Hello(self, to, peerPort, clientPort, leads);
     }
 
-    /** Whether this replica leads from now on. */
+    /** Sets whether this node is the leader. */
     void leads(boolean now) {
         leads = now;
     }
 
-    /** Whether this is a leader that would be admitted but for its incarnation. */
+    /** Whether the handshake is from a leader that passes all checks other than the incarnation check. */
     boolean isStrangeLeader(Hello hello) {
         Identity from = hello.from();
         return hello.leads()
@@ -67,9 +68,9 @@ final class PeerPolicy {
     }
 
     /**
-     * From now on this book holds, and who was in the one before and is not in this one is forgotten.
+     * Switches to a new address book, and forgets the members that it no longer contains.
      *
-     * @throws IOException if that cannot be made durable; the book holds all the same
+     * @throws IOException if the removal cannot be persisted; the new address book is used regardless
      */
     synchronized void members(AddressBook next) throws IOException {
         List<NodeId> gone = book.contacts().keySet().stream()
@@ -80,17 +81,17 @@ final class PeerPolicy {
         known.forget(gone);
     }
 
-    /** Lets another node in, or says in one line why not. */
+    /** Admits a peer and returns null, or returns a one-line reason for rejecting it. */
     synchronized @Nullable String admit(Hello hello) {
         NodeId from = hello.from().nodeId();
         if (hello.from().clusterId() != self.clusterId()) {
             return hello.from() + " does not belong to cluster " + self.clusterId();
         }
         if (!hello.to().equals(self.nodeId())) {
-            return "node " + from + " looks for node " + hello.to() + ", but this is node " + self.nodeId();
+            return "node " + from + " tried to connect to node " + hello.to() + ", but this is node " + self.nodeId();
         }
         if (from.equals(self.nodeId())) {
-            return "there is another node " + from;
+            return "another node also has ID " + from;
         }
         try {
             String objection = meet(from, hello.from().incarnation());
@@ -99,7 +100,7 @@ final class PeerPolicy {
             }
             return objection;
         } catch (IOException e) {
-            return "node " + self.nodeId() + " cannot remember node " + from + ": " + e.getMessage();
+            return "node " + self.nodeId() + " cannot record the incarnation of node " + from + ": " + e.getMessage();
         }
     }
 
@@ -109,14 +110,14 @@ final class PeerPolicy {
             return known.meet(id, incarnation);
         }
         if (contact.incarnation() != incarnation) {
-            return "node " + id + " comes as incarnation " + incarnation + ", but the member is incarnation "
+            return "node " + id + " connected as incarnation " + incarnation + ", but the member is incarnation "
                     + contact.incarnation();
         }
         known.remember(id, incarnation);
         return null;
     }
 
-    /** Where a peer serves clients; 0 if it was not met yet, or serves none. */
+    /** Returns the client port of a peer, or 0 if it has not connected yet or serves no clients. */
     int clientPort(NodeId peer) {
         return clientPorts.getOrDefault(peer, 0);
     }

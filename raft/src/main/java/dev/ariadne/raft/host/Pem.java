@@ -32,18 +32,18 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Certificates and keys in PEM files, which is what other tools write. They are read once. */
+/** Loads TLS certificates and keys from PEM files, the format that common tools produce. Files are read only once. */
 public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
 
-    /** By the kind of key. */
+    /** The signature algorithm for each key algorithm. */
     private static final Map<String, String> SIGNATURES =
             Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
-    /** More than chains and keys have. */
+    /** Larger than any realistic certificate chain or key. */
     private static final long FILE_BYTES_MAX = 1 << 20;
 
     private Pem() {}
@@ -51,12 +51,13 @@ public final class Pem {
     private record Block(String label, Bytes contents) {}
 
     /**
-     * What TLS connections are made with.
+     * Creates a TLS context.
      *
-     * @param certificate what this side shows, with those between it and its authority behind it; null to show none
-     * @param key of the certificate, as PKCS#8 and not encrypted; null without one
-     * @param authority whose certificates are believed; null for those that the Java runtime believes
-     * @throws IOException with one line that says which file is not what it should be
+     * @param certificate this side's certificate, followed by any intermediate certificates; null to present no
+     *     certificate
+     * @param key the private key of the certificate, as unencrypted PKCS#8; null if there is no certificate
+     * @param authority the trusted CA certificates; null for the JDK trust store
+     * @throws IOException if a file is invalid; the one-line message names the file
      */
     public static SSLContext context(@Nullable Path certificate, @Nullable Path key, @Nullable Path authority)
             throws IOException {
@@ -64,10 +65,11 @@ public final class Pem {
     }
 
     /**
-     * As the other, for asking nodes over HTTPS: a certificate may name {@code node-ID} in place of the address of that node.
+     * Creates a TLS context for HTTPS requests to nodes. A server certificate may name {@code node-ID} instead of the
+     * address of that node.
      *
-     * @param authority signs for this cluster alone
-     * @param nodes where each serves clients; null for one that is not known
+     * @param authority a CA that signs certificates only for this cluster
+     * @param nodes returns the client address of a node, or null if it is unknown
      */
     public static SSLContext context(
             @Nullable Path certificate,
@@ -80,7 +82,7 @@ public final class Pem {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(authority == null ? null : believed(authority));
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own, NamingTrust.all(trust.getTrustManagers(), nodes), null);
+            context.init(own, NodeTrustManager.all(trust.getTrustManagers(), nodes), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot prepare TLS: " + e.getMessage(), e);
@@ -141,20 +143,21 @@ public final class Pem {
                 return key;
             } else if (block.label().endsWith(" " + KEY)) {
                 throw new IOException(file + " holds an " + block.label()
-                        + "; what is needed is PKCS#8 without a password: openssl pkcs8 -topk8 -nodes -in " + file);
+                        + ", but an unencrypted PKCS#8 key is required; convert it with: openssl pkcs8 -topk8 -nodes -in "
+                        + file);
             }
         }
         throw new IOException(file + " holds no RSA, EC or EdDSA key in PEM form (-----BEGIN PRIVATE KEY-----)");
     }
 
-    /** Null if it is of another kind, or damaged. */
+    /** Returns null if the key is malformed or uses an unsupported algorithm. */
     private static @Nullable PrivateKey key(Bytes encoded) throws GeneralSecurityException {
         for (String algorithm : SIGNATURES.keySet()) {
             try {
                 PKCS8EncodedKeySpec form = new PKCS8EncodedKeySpec(encoded.toByteArray());
                 return KeyFactory.getInstance(algorithm).generatePrivate(form);
             } catch (InvalidKeySpecException other) {
-                // then perhaps the next
+                // try the next algorithm
             }
         }
         return null;
@@ -191,7 +194,7 @@ public final class Pem {
         } catch (FileSystemException e) {
             throw new IOException("cannot read " + FileErrors.line(e), e);
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is not what a PEM file is: " + e.getMessage(), e);
+            throw new IOException(file + " is not a valid PEM file: " + e.getMessage(), e);
         }
     }
 }

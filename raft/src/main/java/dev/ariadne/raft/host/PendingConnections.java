@@ -10,17 +10,17 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connections of those who have not said yet who they are. They have a time for that, all in all, however slowly they speak, and
- * are not many: one too many takes the place of the oldest. Thread-safe.
+ * Tracks connections that have not completed the handshake. Each has a fixed deadline, however slowly it sends data.
+ * Their number is limited, and a new connection beyond the limit evicts the oldest. Thread-safe.
  */
 final class PendingConnections implements Closeable {
-    /** Who is a node needs a moment only, so that even beside a crowd of others there is room. */
+    /** A real peer completes the handshake quickly, so it gets through even during a flood of other connections. */
     static final int WAITING_MAX = OpenFiles.share(8, 64);
 
     private final long millisMax;
     private final ScheduledThreadPoolExecutor alarms = new ScheduledThreadPoolExecutor(1, PendingConnections::thread);
 
-    /** The oldest first, each with what will end it. */
+    /** The connections, oldest first, each with its timeout task. */
     private final Map<Socket, Future<?>> waiting = new LinkedHashMap<>();
 
     private boolean closed;
@@ -48,7 +48,7 @@ final class PendingConnections implements Closeable {
         waiting.put(socket, alarms.schedule(() -> turnOut(socket), millisMax, TimeUnit.MILLISECONDS));
     }
 
-    /** It has introduced itself, or is gone. */
+    /** Stops tracking a connection that has completed the handshake or was closed. */
     synchronized void leave(Socket socket) {
         Future<?> alarm = waiting.remove(socket);
         if (alarm != null) {

@@ -6,45 +6,48 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * How one thread waits for work: while its waits are short, it polls for a moment before it sleeps. To wake a thread, and the idle
- * processor under it, takes tens of microseconds, and a write has several such steps.
+ * An adaptive wait strategy for one thread. While its waits are short, the thread polls briefly before it sleeps.
+ * Waking a thread and its idle processor takes tens of microseconds, and a write needs several such wake-ups.
  *
- * <p>It yields between two looks. Where most waits are long, or others need the processor, it sleeps at once, so that an idle or a
- * saturated node spends nothing on this. Not thread-safe.
+ * <p>The thread yields between polls. If most waits are long, or other threads need the processor, it sleeps
+ * immediately, so an idle or saturated node spends no time on polling. Not thread-safe.
  */
 public final class Polling {
-    /** Blocks until there is work, or may be. */
+    /** Blocks until work may be available. */
     @FunctionalInterface
     public interface Sleep<E extends Exception> {
         void run() throws E;
     }
 
-    /** What a long wait takes from {@link #credit}, to which a short one adds one: it polls while four of five are short. */
+    /**
+     * A long wait subtracts this from {@link #credit} and a short wait adds one, so polling continues while four of
+     * five waits are short.
+     */
     private static final int LONG_WAIT = 4;
 
     private static final int CREDIT_MAX = 16;
 
-    /** Short waits in a row before it polls again, after a quiet time or a crowded one. */
+    /** The number of consecutive short waits after which polling resumes, following an idle or contended period. */
     static final int PROBATION = 64;
 
     private final long nanosMax;
     private final LongSupplier clock;
 
-    /** It polls while this is not negative. Invariant: within {@code -PROBATION} and {@code CREDIT_MAX}. */
+    /** The thread polls while this is not negative. Invariant: between {@code -PROBATION} and {@code CREDIT_MAX}. */
     private int credit = -PROBATION;
 
-    /** @param nanosMax how long it polls at most, and a short wait is; zero for never */
+    /** @param nanosMax the maximum polling time, which is also the limit for a short wait; zero disables polling */
     public Polling(long nanosMax) {
         this(nanosMax, System::nanoTime);
     }
 
     Polling(long nanosMax, LongSupplier clock) {
-        checkArgument(nanosMax >= 0, "the time to poll, %s ns, is negative", nanosMax);
+        checkArgument(nanosMax >= 0, "the polling time must not be negative, but is %s ns", nanosMax);
         this.nanosMax = nanosMax;
         this.clock = clock;
     }
 
-    /** Returns when {@code look}, which does not block, has found work, or after {@code sleep}. */
+    /** Returns when the non-blocking check {@code look} has found work, or when {@code sleep} has returned. */
     public <E extends Exception> void await(BooleanSupplier look, Sleep<E> sleep) throws E {
         if (nanosMax == 0) {
             sleep.run();
@@ -52,7 +55,8 @@ public final class Polling {
         }
         long start = clock.getAsLong();
         boolean isFound = credit >= 0 && poll(look, start);
-        // Who yields to a busy thread comes back after that one's time slice; who sleeps is woken at once.
+        // A thread that yields to a busy thread waits for that thread's time slice, whereas a sleeping thread is woken
+        // immediately.
         boolean isCrowded = clock.getAsLong() - start > 2 * nanosMax;
         if (!isFound) {
             sleep.run();
@@ -66,7 +70,7 @@ public final class Polling {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // only speed depends on what the scheduler makes of it
+    @SuppressWarnings("ThreadPriorityCheck") // only performance depends on the scheduler
     private boolean poll(BooleanSupplier look, long start) {
         while (!look.getAsBoolean()) {
             if (clock.getAsLong() - start >= nanosMax) {

@@ -15,11 +15,12 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * A note beside the log of what others have promised, now and then, so that a restart does not forget it.
+ * A file next to the log in which the host periodically saves the {@link Promised} state of the peers, so that it
+ * survives a restart. Thread-safe.
  *
- * <p>A line for each of them, with its id, incarnation, term and index, and one with a checksum, in a file with a leading dot, which is no
- * part of the replica's {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and one that is damaged or missing says nothing.
- * Thread-safe.
+ * <p>The file has one line per peer, with its ID, incarnation, term and index, and a line with a checksum. Its name
+ * starts with a dot, so it is not part of the node's {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and a
+ * corrupt or missing file is ignored.
  */
 public final class PromiseNote {
     private static final String FILE = ".promised";
@@ -32,7 +33,7 @@ public final class PromiseNote {
         this.directory = directory;
     }
 
-    /** What was noted last; nothing if that is not known. */
+    /** Returns the saved promises, or an empty map if the file is missing or corrupt. */
     public Map<Identity, Promised> read(long clusterId) throws IOException {
         Path path = directory.resolve(FILE);
         String text = Files.exists(path) ? Files.readString(path, ISO_8859_1) : "";
@@ -66,7 +67,10 @@ public final class PromiseNote {
         written = Map.copyOf(promises);
     }
 
-    /** In place if one sector covers the old note: a new file is written out at once and frees a block, and syncs of the log wait for both. */
+    /**
+     * Overwrites the file in place if it fits in one sector and keeps its length. Replacing it would flush the new file
+     * and free a block, and syncs of the log would wait for both.
+     */
     private void replace(String text) throws IOException {
         Path path = directory.resolve(FILE);
         if (text.length() <= SECTOR_BYTES && Files.exists(path) && Files.size(path) == text.length()) {

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A directory that is looked at and left as it is, down to its lock; whatever would change it is a mistake of the program. */
+/**
+ * A read-only {@link Disk} that changes nothing in its directory, not even the lock file. An attempt to write is a
+ * programming error.
+ */
 public final class ReadOnlyDirectory implements Disk, Closeable {
     private final Path directory;
 
-    /** Keeps a node from starting here meanwhile; null if there never was one. */
+    /** Prevents a node from starting in the directory while it is open; null if the directory is not locked. */
     private final @Nullable DirectoryLock lock;
 
     private ReadOnlyDirectory(Path directory, @Nullable DirectoryLock lock) {
@@ -28,13 +31,13 @@ public final class ReadOnlyDirectory implements Disk, Closeable {
     }
 
     /**
-     * Opens the directory of a node that does not run, and keeps it from being started until this is closed.
+     * Opens the data directory of a stopped node, and prevents the node from starting until this disk is closed.
      *
-     * @throws IOException if it is no directory, or a node runs there
+     * @throws IOException if the path is not a directory, or a node is running in it
      */
     public static ReadOnlyDirectory ofStoppedNode(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            throw new IOException(directory + " is no directory");
+            throw new IOException(directory + " is not a directory");
         }
         try {
             return new ReadOnlyDirectory(directory, DirectoryLock.share(directory));
@@ -46,7 +49,7 @@ public final class ReadOnlyDirectory implements Disk, Closeable {
         }
     }
 
-    /** Opens a directory for files that nobody changes. */
+    /** Opens a directory without locking it. Use this for files that do not change. */
     public static ReadOnlyDirectory of(Path directory) {
         return new ReadOnlyDirectory(directory, null);
     }
@@ -95,7 +98,7 @@ public final class ReadOnlyDirectory implements Disk, Closeable {
     }
 
     private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("it is to be read only");
+        return new UnsupportedOperationException("the directory was opened read-only");
     }
 
     @Override

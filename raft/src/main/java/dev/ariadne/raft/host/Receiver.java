@@ -7,25 +7,25 @@ import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what comes from other nodes, on many threads. */
+/** Receives messages and events from the transport. Its methods are called on several threads. */
 @FunctionalInterface
 public interface Receiver {
     /**
-     * A message has come in.
+     * Called for each incoming message.
      *
-     * @param from whose connection it came on; it is the sender that the message names
+     * @param from the peer on whose connection the message arrived; its node ID equals the sender in the message
      */
     void receive(Identity from, Message message);
 
-    /** The connection on which this replica sends to a peer is gone, and what was on its way may be lost. */
+    /** Called when the outgoing connection to a peer has closed. Messages in flight may have been lost. */
     default void disconnected(NodeId peer) {}
 
-    /** The membership as of the last applied entry, for whoever asks; null if none is known here. */
+    /** Returns the membership as of the last applied entry, for {@link Roster} requests, or null if it is unknown. */
     default @Nullable Snapshot membership() {
         return null;
     }
 
-    /** What a replica, which has not started yet, has promised this one; null if that is not known. */
+    /** Returns the last vote or acknowledgement seen from a node that is about to start, or null if it is unknown. */
     default @Nullable Promised promisedBy(Identity other) {
         return null;
     }

@@ -19,54 +19,62 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member tells whoever asks at its port for other nodes, so that who is to join learns which cluster it joins, and who was
- * removed that it was. The question is four bytes in the place of a hello. The answer: {@link PeerLink#WELCOME}, its length, cluster id,
- * node, incarnation, client port, membership, CRC-32C of all that; or a refusal, as after a hello.
+ * The membership that a member reports on request at its peer port. A joining node uses it to identify its cluster, and
+ * a removed node uses it to learn of its removal.
  *
- * @param from who answers
- * @param clientPort where it serves clients; 0 if nowhere
- * @param membership as of the last entry it has applied, which is the snapshot's last
+ * <p>The request is four bytes, sent instead of a handshake. The response is {@link PeerLink#WELCOME}, a length, the
+ * cluster ID, node ID, incarnation, client port and membership, and a CRC-32C of these fields. A rejection has the same
+ * form as for a handshake.
+ *
+ * @param from the responding node
+ * @param clientPort its client port, or 0 if it serves no clients
+ * @param membership the membership as of its last applied entry, which is the last entry of this snapshot
  */
 public record Roster(Identity from, int clientPort, Snapshot membership) {
-    /** Opens the question, and is all of it: magic and version. */
+    /** The whole request: magic and version. */
     static final int QUESTION = 'A' << 24 | 'Q' << 16 | 1;
 
     private static final int BYTES_MAX = 1 << 20;
     private static final int PORT_MAX = 0xffff;
 
     public Roster {
-        checkArgument(clientPort >= 0 && clientPort <= PORT_MAX, "port %s is not within 0 to 65535", clientPort);
+        checkArgument(
+                clientPort >= 0 && clientPort <= PORT_MAX, "port must be between 0 and 65535, but is %s", clientPort);
     }
 
     /**
-     * Asks whoever listens at an address.
+     * Requests the roster from the node at an address.
      *
-     * @param wire what the connection is made of
-     * @param millisMax how long to wait for a connection, and then for each part of the answer
-     * @throws IOException with one line that says why there is no answer
+     * @param wire plain TCP or TLS
+     * @param millisMax the timeout for connecting, and for each read of the response
+     * @throws IOException if there is no valid response; the one-line message gives the reason
      */
     public static Roster ask(Address address, Wire wire, int millisMax) throws IOException {
         return ask(address, wire, millisMax, (roster, talk) -> roster);
     }
 
-    /** Who answers, and what it remembers of who asks; null if it does not say, as earlier versions do not. */
+    /**
+     * A peer's roster, with the last vote or acknowledgement that it has seen from the requester. {@code promised} is
+     * null if the peer does not report it, as is the case with older versions.
+     */
     public record Memory(Roster roster, @Nullable Promised promised) {}
 
     /**
-     * As {@link #ask(Address, Wire, int)}, for a replica that is about to start and wants to know what it has promised before.
+     * Like {@link #ask(Address, Wire, int)}, for a starting node that also needs the last vote or acknowledgement that
+     * the peer has seen from it.
      *
-     * @param self who asks
+     * @param self the requesting node
      */
     public static Memory ask(Address address, Wire wire, int millisMax, Identity self) throws IOException {
-        return ask(address, wire, millisMax, (roster, talk) -> new Memory(roster, PromiseQuestion.ask(talk, self)));
+        return ask(address, wire, millisMax, (roster, talk) -> new Memory(roster, PromiseQuery.ask(talk, self)));
     }
 
-    /** What follows on the same connection. */
-    private interface Further<T> {
+    /** A further exchange on the same connection. */
+    private interface FollowUp<T> {
         T from(Roster roster, Socket talk) throws IOException;
     }
 
-    private static <T> T ask(Address address, Wire wire, int millisMax, Further<T> further) throws IOException {
+    private static <T> T ask(Address address, Wire wire, int millisMax, FollowUp<T> followUp) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(address.resolve(), millisMax);
             socket.setSoTimeout(millisMax);
@@ -78,25 +86,25 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
             }
             int length = in.readInt();
             if (length < Integer.BYTES || length > BYTES_MAX) {
-                throw new CodecException("a roster of " + length + " bytes");
+                throw new CodecException("invalid roster length: " + length + " bytes");
             }
             Roster roster = decode(in.readNBytes(length));
             String objection = wire.objection(talk, roster.from().nodeId());
             if (objection != null) {
                 throw new IOException(objection);
             }
-            return further.from(roster, talk);
+            return followUp.from(roster, talk);
         } catch (CodecException e) {
-            throw new IOException("at " + address + " there is no node of this version: " + e.getMessage(), e);
+            throw new IOException("the peer at " + address + " is not a node of this version: " + e.getMessage(), e);
         } catch (SSLException e) {
             throw new IOException("at " + address + ": no secure connection: " + Wire.reason(e), e);
         } catch (IOException | IllegalArgumentException e) {
-            String reason = e.getMessage() == null ? "the connection was ended" : e.getMessage();
+            String reason = e.getMessage() == null ? "the connection was closed" : e.getMessage();
             throw new IOException("at " + address + ": " + reason, e);
         }
     }
 
-    /** The whole answer. */
+    /** Encodes the whole response. */
     byte[] encode() {
         ByteWriter out = new ByteWriter().int8(PeerLink.WELCOME).int32(0);
         int start = out.length();
@@ -109,7 +117,7 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
         return out.toByteArray();
     }
 
-    /** The inverse of {@link #encode}, from behind the length. */
+    /** Decodes the part of a response that follows the length. */
     static Roster decode(byte[] bytes) throws CodecException {
         int end = bytes.length - Integer.BYTES;
         if (end < 0 || new ByteReader(bytes, end, bytes.length).int32("checksum") != crc(Arrays.copyOf(bytes, end))) {
@@ -120,7 +128,7 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
         Identity from = new Identity(clusterId, RecordCodec.readNodeId(in), in.natural("incarnation"));
         int clientPort = in.int32("client port");
         if (clientPort < 0 || clientPort > PORT_MAX) {
-            throw new CodecException("a roster cannot have client port " + clientPort);
+            throw new CodecException("the roster has an invalid client port " + clientPort);
         }
         Roster roster = new Roster(from, clientPort, RecordCodec.readSnapshot(in));
         in.end();

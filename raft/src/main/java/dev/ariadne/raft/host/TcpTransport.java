@@ -32,23 +32,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages over TCP. Each replica dials each other one and writes on the connections it dialled, so a pair has two. Both sides
- * introduce themselves first and check who the other is; then frames of {@link MessageCodec} follow, one way only. A frame that is
- * damaged, or not from and to the two that were introduced, ends the connection. The {@link Wire} decides whether all that goes
- * over TLS, and then certificates say who is who.
+ * Sends Raft messages over TCP. Each node connects to every other node and writes only on its outgoing connections, so
+ * each pair of nodes has two connections. A connection starts with a handshake in which each side checks the other's
+ * identity. After that, {@link MessageCodec} frames flow in one direction. The connection is closed if a frame is
+ * corrupt, or if its sender or receiver differs from the handshake. With a TLS {@link Wire}, certificates authenticate
+ * both nodes.
  *
- * <p>Whom to dial, and which incarnation of a member to talk to, follows from the membership, see {@link #members}. Who calls and
- * is no member by what this replica knows is let in nevertheless, as a guest: the membership as of the last applied entry may be
- * an old one, and the leader to hear the news from may be new. A guest is called back, at the host it comes from and the port it
- * names, until it hangs up or turns out to be a member. There are 16 guests at most; one more takes the place of the oldest.
- * A leader under the id of a member, but of another incarnation, is such a guest, too, and nothing but a leader's messages are heard of
- * it.
+ * <p>The membership determines which nodes to connect to and which incarnation of each member to accept; see
+ * {@link #members}. A peer that is not a known member is still admitted as a <em>guest</em>, because the local
+ * membership may be stale and the peer may be the new leader. The transport connects back to the guest's host, at the
+ * port in its handshake, until the guest disconnects or becomes a member. There are at most 16 guests, and an
+ * additional one evicts the oldest. A leader with the ID of a member but a different incarnation is also a guest, but
+ * only leader messages are accepted from it.
  */
 public final class TcpTransport implements Outbox, Closeable {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int TOLD_MAX = 100;
 
-    /** So much memory is taken for a frame at first; more only as its bytes arrive, whatever length it says it has. */
+    /**
+     * The initial buffer size for a frame. The buffer grows only as data arrives, regardless of the declared length.
+     */
     private static final int FRAME_BYTES_FIRST = 256 << 10;
 
     private static final long ACCEPT_AGAIN_NANOS = 100_000_000;
@@ -60,31 +63,33 @@ public final class TcpTransport implements Outbox, Closeable {
     private final FailureListener failures;
     private final Consumer<Thread> starter;
 
-    /** Refusals are tried again every second, but told once. */
+    /**
+     * The rejections already reported. Rejected connections are retried every second, but each reason is reported once.
+     */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
     private final PendingConnections pending = new PendingConnections(PeerLink.HELLO_MILLIS_MAX);
     private final AtomicLong damagedFrames = new AtomicLong();
     private final AtomicLong strangersMessages = new AtomicLong();
 
-    /** The membership; empty while nothing is known of it. */
+    /** The membership; empty while it is unknown. */
     private volatile AddressBook book = AddressBook.EMPTY;
 
     /** Null until {@link #start}. */
     private volatile @Nullable PeerLinks links;
 
-    /** Null until {@link #start}. The port is free only once this one no longer waits for connections. */
+    /** Null until {@link #start}. The port is released only after this thread has returned from {@code accept}. */
     private volatile @Nullable Thread accepting;
 
     private volatile boolean closed;
 
     /**
-     * Takes the address, so that nobody else has it; connections wait until {@link #start}.
+     * Binds the listening address. Incoming connections wait until {@link #start} is called.
      *
-     * @param wire what connections are made of, those that this replica dials and those that it takes
-     * @param byHand the other replicas, or some of them, for as long as the membership is not known
-     * @param refusals gets one line whenever this replica refuses another, or is refused by it, for a new reason
-     * @throws IOException if the address is in use or not of this machine
+     * @param wire plain TCP or TLS, for both outgoing and incoming connections
+     * @param byHand the addresses of some or all peers, used until the membership is known
+     * @param refusals receives one line for each new reason why this node rejects a peer or is rejected by one
+     * @throws IOException if the address is in use or is not local
      */
     public TcpTransport(
             Address listen, Wire wire, Map<NodeId, Address> byHand, Consumer<String> refusals, FailureListener failures)
@@ -93,9 +98,9 @@ public final class TcpTransport implements Outbox, Closeable {
     }
 
     /**
-     * As the other.
+     * Like the public constructor, with control over how threads start.
      *
-     * @param starter of its threads; it may take its time
+     * @param starter starts the transport's threads, possibly with a delay
      */
     TcpTransport(
             Address listen,
@@ -120,18 +125,18 @@ public final class TcpTransport implements Outbox, Closeable {
         }
     }
 
-    /** The port it listens at. */
+    /** Returns the listening port. */
     public int port() {
         return server.getLocalPort();
     }
 
     /**
-     * Starts talking.
+     * Starts connecting to peers and accepting their connections.
      *
-     * @param clientPort where this replica serves clients, for its peers to know; 0 if nowhere
+     * @param clientPort this node's client port, which is announced to its peers; 0 if it serves no clients
      */
     public synchronized void start(Identity self, int clientPort, KnownPeers known, Receiver receiver) {
-        checkState(links == null, "the transport runs already");
+        checkState(links == null, "the transport is already running");
         PeerPolicy policy = new PeerPolicy(self, clientPort, known);
         PeerLinks started = new PeerLinks(policy, wire, port(), this::tell, receiver::disconnected, failures);
         links = started;
@@ -148,15 +153,16 @@ public final class TcpTransport implements Outbox, Closeable {
     }
 
     /**
-     * Follows the membership, once it is not empty any more: dials the members at their addresses, and nobody else. The
-     * incarnation that the book names is the member; if it names none (0), then whoever came first under the id, until the id
-     * leaves the book. A contact that changes hangs up what is connected under its id.
+     * Updates the membership. Once it is not empty, the transport connects to the members and to no other configured
+     * address. If a contact has an incarnation, only that incarnation is accepted as the member. If its incarnation is
+     * 0, the first node that connects with the ID is accepted until the ID is removed. Changing a contact closes the
+     * connections with that ID.
      *
-     * <p>Any thread, before and after {@link #start}. Waits for nobody, but for the disk when a member has left; costs nothing
-     * if the book is the one before.
+     * <p>Any thread may call this, before or after {@link #start}. It never waits for a peer, but writes to the disk
+     * when a member was removed. It does nothing if the address book is unchanged.
      *
-     * @param members of this replica as of its last applied entry; their addresses are those of {@link Address#parse}, and others
-     *     are told as refusals
+     * @param members the address book as of this node's last applied entry. An address that {@link Address#parse}
+     *     rejects is reported to {@code refusals}.
      */
     public void members(AddressBook members) {
         if (!members.equals(book)) {
@@ -172,7 +178,10 @@ public final class TcpTransport implements Outbox, Closeable {
         }
     }
 
-    /** Whether this replica leads, which it says when it introduces itself: leaders are heard that are not recognized yet. */
+    /**
+     * Sets whether this node is the leader. The handshake includes this flag, because peers accept messages from a
+     * leader whose incarnation they do not recognize yet.
+     */
     public void leads(boolean now) {
         PeerLinks running = links;
         if (running != null) {
@@ -188,29 +197,32 @@ public final class TcpTransport implements Outbox, Closeable {
         }
     }
 
-    /** Where a peer serves clients; null while it is not known. */
+    /** Returns the client address of a peer, or null if it is unknown. */
     public @Nullable Address clientAddress(NodeId peer) {
         PeerLinks running = links;
         return running == null ? null : running.clientAddress(peer);
     }
 
-    /** Why a member cannot be reached, in one line that names it; null if it can, or nobody has tried. */
+    /** Returns a one-line reason why a member is unreachable, or null if it is reachable or no attempt was made yet. */
     public @Nullable String trouble(NodeId peer) {
         PeerLinks running = links;
         return running == null ? null : running.trouble(peer);
     }
 
-    /** Frames so far that were damaged or not for this replica. */
+    /** Returns the number of frames that were corrupt or not addressed to this node. */
     public long damagedFrames() {
         return damagedFrames.get();
     }
 
-    /** Messages so far that were dropped because they came from a leader who is not the member of its id, and were not a leader's. */
+    /**
+     * Returns the number of messages dropped because they came from a leader with an unrecognized incarnation and were
+     * not leader messages.
+     */
     public long strangersMessages() {
         return strangersMessages.get();
     }
 
-    /** Messages so far for which there was no room on the way to their peer. */
+    /** Returns the number of messages dropped because a send queue was full. */
     public long droppedMessages() {
         PeerLinks running = links;
         return running == null ? 0 : running.dropped();
@@ -222,7 +234,7 @@ public final class TcpTransport implements Outbox, Closeable {
         try {
             server.close();
         } catch (IOException e) {
-            tell("cannot close the port for other nodes: " + e.getMessage());
+            tell("cannot close the peer port: " + e.getMessage());
         }
         PeerLinks running = links;
         if (running != null) {
@@ -245,19 +257,19 @@ public final class TcpTransport implements Outbox, Closeable {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new AssertionError("a socket without SO_LINGER closes at once", e);
+            throw new AssertionError("closing a socket without SO_LINGER cannot fail", e);
         }
     }
 
     /**
-     * A channel that is closed with something unread in it resets the connection. The other end, if it has not been told before, then misses
-     * what it was to read last.
+     * Shuts down the output before a close. Closing a channel with unread data resets the connection, and without the
+     * shutdown the peer could miss the last data sent to it.
      */
     private static void sayGoodbye(Socket open) {
         try {
             open.shutdownOutput();
         } catch (IOException unconnected) {
-            // then nobody has to be told
+            // The socket is not connected, so there is no peer to notify.
         }
     }
 
@@ -279,12 +291,13 @@ public final class TcpTransport implements Outbox, Closeable {
         while (!closed) {
             try {
                 Socket socket = server.accept();
-                pending.enter(
-                        socket); // here, since a thread may be long in coming, and a crowd take all files meanwhile
+                // Register the socket here, because its thread may start late and a flood could use up all file
+                // descriptors in the meantime.
+                pending.enter(socket);
                 startThread("from-" + socket.getRemoteSocketAddress(), () -> serve(socket, policy, peers, receiver));
             } catch (IOException e) {
-                if (!closed) { // too many files are open, say: that passes, and who was not heard calls again
-                    tell("cannot accept connections of other nodes: " + e.getMessage());
+                if (!closed) { // for example too many open files, which is transient; the peer will reconnect
+                    tell("cannot accept peer connections: " + e.getMessage());
                     LockSupport.parkNanos(ACCEPT_AGAIN_NANOS);
                 }
             }
@@ -300,21 +313,21 @@ public final class TcpTransport implements Outbox, Closeable {
             DataInputStream in = new DataInputStream(new BufferedInputStream(talk.getInputStream(), BUFFER_BYTES));
             if (isQuestion(in)) {
                 if (answer(talk.getOutputStream(), policy, receiver)) {
-                    PromiseQuestion.answer(in, talk.getOutputStream(), receiver);
+                    PromiseQuery.answer(in, talk.getOutputStream(), receiver);
                 }
                 return;
             }
-            peer = receive(socket, talk, in, peers, new Namesakes(policy.self(), wire, receiver));
+            peer = receive(socket, talk, in, peers, new ForeignClusterDetector(policy.self(), wire, receiver));
             if (peer != null) {
                 pending.leave(socket);
                 welcome(talk.getOutputStream(), policy.hello(peer.nodeId(), 0));
                 socket.setSoTimeout(0);
-                read(in, peer, policy.self(), peers.isStranger(socket), receiver);
+                read(in, peer, policy.self(), peers.isUnrecognizedLeader(socket), receiver);
             }
         } catch (CodecException e) {
             damagedFrames.incrementAndGet();
         } catch (IOException gone) {
-            return; // it dials again if it is still there
+            return; // the peer reconnects if it is still running
         } finally {
             close(socket);
             pending.leave(socket);
@@ -324,17 +337,20 @@ public final class TcpTransport implements Outbox, Closeable {
         }
     }
 
-    /** The socket itself goes on standing for the connection: closing it waits for nobody, as closing what is above it may. */
+    /**
+     * Performs the TLS handshake, if any. The caller still closes the raw socket, because closing a TLS socket can
+     * block.
+     */
     private Socket secure(Socket socket) throws IOException {
         try {
             return wire.accepted(socket);
         } catch (IOException e) {
-            tell("whoever comes from " + socket.getInetAddress() + " is no node: " + Wire.reason(e));
+            tell("the client at " + socket.getInetAddress() + " is not a Raft peer: " + Wire.reason(e));
             throw e;
         }
     }
 
-    /** Whether who is there only asks for the {@link Roster}; nothing is taken from the stream unless it does. */
+    /** Whether the peer sent a {@link Roster} request. Consumes input only if it did. */
     private static boolean isQuestion(DataInputStream in) throws IOException, CodecException {
         in.mark(Integer.BYTES);
         byte[] opening = in.readNBytes(Integer.BYTES);
@@ -345,7 +361,7 @@ public final class TcpTransport implements Outbox, Closeable {
         return false;
     }
 
-    /** Returns whether there is an answer; else it says why not, and that is all. */
+    /** Sends the roster and returns true, or sends a rejection and returns false if the membership is unknown. */
     private static boolean answer(OutputStream out, PeerPolicy policy, Receiver receiver) throws IOException {
         Identity self = policy.self();
         Snapshot membership = receiver.membership();
@@ -357,22 +373,23 @@ public final class TcpTransport implements Outbox, Closeable {
         return true;
     }
 
-    /** Who is there; null if it was turned away. */
+    /** Reads and checks the handshake. Returns the peer's identity, or null if the peer was rejected. */
     private @Nullable Identity receive(
-            Socket socket, Socket talk, DataInputStream in, PeerLinks peers, Namesakes namesakes) throws IOException {
+            Socket socket, Socket talk, DataInputStream in, PeerLinks peers, ForeignClusterDetector foreignClusters)
+            throws IOException {
         Hello hello = null;
         String objection;
         try {
             hello = Hello.decode(in.readNBytes(Hello.BYTES));
             objection = wire.objection(talk, hello.from().nodeId());
             if (objection == null) {
-                objection = namesakes.objection(hello, book);
+                objection = foreignClusters.objection(hello, book);
             }
             if (objection == null) {
                 objection = peers.arrive(hello, socket);
             }
         } catch (CodecException e) {
-            objection = "whoever comes from " + socket.getInetAddress() + " is no node: " + e.getMessage();
+            objection = "the client at " + socket.getInetAddress() + " is not a Raft peer: " + e.getMessage();
         }
         if (hello == null || objection != null) {
             refuse(talk.getOutputStream(), String.valueOf(objection));
@@ -397,15 +414,15 @@ public final class TcpTransport implements Outbox, Closeable {
         out.write(reason, 0, Math.min(reason.length, PeerLink.REFUSAL_BYTES_MAX));
     }
 
-    private void read(DataInputStream in, Identity peer, Identity self, boolean isStranger, Receiver receiver)
+    private void read(DataInputStream in, Identity peer, Identity self, boolean isUnrecognizedLeader, Receiver receiver)
             throws IOException, CodecException {
         while (true) {
             Message message = MessageCodec.decode(self.clusterId(), readFrame(in));
             if (!message.from().equals(peer.nodeId()) || !message.to().equals(self.nodeId())) {
-                throw new CodecException("a message from " + message.from() + " to " + message.to() + " came from "
-                        + peer.nodeId() + " to " + self.nodeId());
+                throw new CodecException("a message from " + message.from() + " to " + message.to()
+                        + " arrived on the connection from " + peer.nodeId() + " to " + self.nodeId());
             }
-            if (isStranger && !PeerLinks.isOfLeader(message)) {
+            if (isUnrecognizedLeader && !PeerLinks.isOfLeader(message)) {
                 strangersMessages.incrementAndGet();
             } else {
                 receiver.receive(peer, message);
@@ -413,7 +430,9 @@ public final class TcpTransport implements Outbox, Closeable {
         }
     }
 
-    /** The next frame. One that says to be too long is refused before there is memory for it. */
+    /**
+     * Reads the next frame. A frame with an excessive declared length is rejected before memory is allocated for it.
+     */
     static byte[] readFrame(DataInputStream in) throws IOException, CodecException {
         byte[] prefix = new byte[MessageCodec.PREFIX_BYTES];
         in.readFully(prefix);

@@ -9,11 +9,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A thread for each actor. It takes all jobs that have queued up while it was busy; those of one kind that follow each other are one
- * batch, which is group commit. The answers to a batch go through the loop's queue together, and the actor's thread may run the turn that
- * takes them. If an actor throws, the node has failed.
+ * Runs each actor on its own thread. The thread takes all jobs that queued up while it was busy, and consecutive jobs
+ * of the same class form one batch, which provides group commit. The results of a batch enter the loop's queue
+ * together, and the actor's thread may run the turn that processes them. An exception from an actor fails the node.
  *
- * <p>The threads are never interrupted: that would close the files they work on.
+ * <p>The threads are never interrupted, because an interrupt would close their file channels.
  */
 public final class ThreadWorkers implements Workers, Closeable {
     private final NodeLoop loop;
@@ -24,7 +24,7 @@ public final class ThreadWorkers implements Workers, Closeable {
         this(loop, 0);
     }
 
-    /** @param pollNanos for {@link Polling}, where the threads may run turns */
+    /** @param pollNanos the maximum {@link Polling} time, used if the worker threads may run turns of the loop */
     public ThreadWorkers(NodeLoop loop, long pollNanos) {
         this.loop = loop;
         this.pollNanos = pollNanos;
@@ -45,7 +45,7 @@ public final class ThreadWorkers implements Workers, Closeable {
         return actor::give;
     }
 
-    /** Lets each actor finish the jobs it has, and waits for that. The loop must have ended. */
+    /** Waits for each actor to finish its queued jobs. The loop must have ended. */
     @Override
     public void close() {
         actors.forEach(Actor::close);
@@ -56,7 +56,7 @@ public final class ThreadWorkers implements Workers, Closeable {
         private final Consumer<A> answers;
         private final Thread thread;
 
-        /** An empty one is the last. Bounded by what the node lets be in flight. */
+        /** An empty value stops the actor. The node's flow control bounds the length of the queue. */
         private final Mailbox<Optional<J>> jobs = new Mailbox<>();
 
         private final Polling polling = new Polling(pollNanos);
@@ -74,7 +74,7 @@ public final class ThreadWorkers implements Workers, Closeable {
 
         void close() {
             jobs.add(Optional.empty());
-            Joining.join(thread);
+            ThreadJoiner.join(thread);
         }
 
         private void run() {
@@ -90,7 +90,10 @@ public final class ThreadWorkers implements Workers, Closeable {
             }
         }
 
-        /** So that the answer to a short job does not wait for a long one behind it. */
+        /**
+         * Returns the end of a run of jobs of the same class, so that the result of a short job does not wait for a
+         * long job.
+         */
         private static int endOfKind(List<?> jobs, int first) {
             int end = first + 1;
             while (end < jobs.size()

@@ -25,14 +25,15 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What replicas talk over: plain TCP, or TLS 1.3 with a certificate on both sides.
+ * The connection type between nodes: plain TCP, or TLS 1.3 with mutual authentication.
  *
- * <p>Hosts and ports of replicas change, their ids do not. So what a certificate must name is {@code node-ID}, as its common name
- * or among its alternative names; it may name several. Together with an authority that signs for this cluster alone, that keeps
- * one replica from passing for another, which the incarnation in a hello, being no secret, cannot.
+ * <p>The hosts and ports of nodes can change, but their IDs do not. A certificate must therefore contain
+ * {@code node-ID} as its common name or as a subject alternative name, and may name several nodes. With a CA that signs
+ * only for this cluster, one node cannot impersonate another. The incarnation in the handshake cannot prevent that,
+ * because it is not secret.
  */
 public final class Wire {
-    /** For loopback, and networks to which nobody else has access. */
+    /** Plain TCP, for loopback and for trusted private networks. */
     public static final Wire PLAIN = new Wire(null);
 
     private static final int DNS_NAME = 2;
@@ -43,29 +44,31 @@ public final class Wire {
         this.context = context;
     }
 
-    /** @param context with a certificate of its own, and trust in the authority of the cluster: see {@link Pem#context} */
+    /** @param context a context with this node's certificate that trusts the cluster's CA; see {@link Pem#context} */
     public static Wire tls(SSLContext context) {
         return new Wire(context);
     }
 
-    /** What to dial with; without TLS it has a channel. */
+    /** Creates a socket for an outgoing connection. Without TLS, the socket has a channel. */
     Socket newSocket() throws IOException {
         return context == null ? SocketChannel.open().socket() : new Socket();
     }
 
-    /** What to be dialled at; without TLS what it accepts has a channel, and is read from without polling it before. */
+    /**
+     * Creates the server socket. Without TLS, accepted sockets have a channel, and reads from them need no poll first.
+     */
     ServerSocket newServerSocket() throws IOException {
         return context == null ? ServerSocketChannel.open().socket() : new ServerSocket();
     }
 
-    /** What to talk on, having dialled. The two know each other's certificates when this returns, or it throws. */
+    /** Returns the socket to use for an outgoing connection. With TLS, it exchanges certificates first or throws. */
     Socket dialled(Socket socket) throws IOException {
         return context == null
                 ? socket
                 : shakeHands((SSLSocket) context.getSocketFactory().createSocket(socket, null, socket.getPort(), true));
     }
 
-    /** What to talk on, having been dialled. */
+    /** Returns the socket to use for an incoming connection. */
     Socket accepted(Socket socket) throws IOException {
         return context == null
                 ? socket
@@ -82,9 +85,9 @@ public final class Wire {
     }
 
     /**
-     * Says in one line why who is at the other end cannot be this node.
+     * Returns a one-line reason if the peer's certificate is not valid for the node ID, otherwise null.
      *
-     * @param talk what {@link #dialled} or {@link #accepted} has returned
+     * @param talk a socket from {@link #dialled} or {@link #accepted}
      */
     @Nullable
     String objection(Socket talk, NodeId id) throws IOException {
@@ -94,15 +97,15 @@ public final class Wire {
         Collection<String> names = names(secured.getSession());
         return names.contains("node-" + id)
                 ? null
-                : "who says to be node " + id + " has a certificate for " + names + ", not for node-" + id;
+                : "the peer that claims to be node " + id + " has a certificate for " + names + ", not for node-" + id;
     }
 
-    /** What the certificate at the other end names: its common name, and the alternative ones. */
+    /** Returns the common name and the alternative names in the peer's certificate. */
     public static Collection<String> names(SSLSession session) throws SSLPeerUnverifiedException {
         try {
             return names((X509Certificate) session.getPeerCertificates()[0]);
         } catch (CertificateParsingException e) {
-            throw new SSLPeerUnverifiedException("its certificate has names that cannot be read: " + e.getMessage());
+            throw new SSLPeerUnverifiedException("the names in its certificate cannot be parsed: " + e.getMessage());
         }
     }
 
@@ -126,7 +129,7 @@ public final class Wire {
         }
     }
 
-    /** Why there is no secure connection, without what surrounds it. */
+    /** Returns the root cause of a failed TLS handshake, as a short message. */
     static String reason(IOException handshake) {
         Throwable root = handshake;
         while (root.getCause() != null) {
@@ -136,11 +139,11 @@ public final class Wire {
         if (root instanceof CertificateExpiredException) {
             return "its certificate has expired: " + message;
         } else if (root instanceof CertPathBuilderException || root instanceof SignatureException) {
-            return "its certificate is of another authority";
+            return "its certificate was issued by an untrusted authority";
         }
-        // later JDKs put the name of the alert in front
+        // Newer JDKs prefix the message with the name of the alert.
         return message.endsWith("Empty client certificate chain")
-                ? "it shows no certificate of this authority"
+                ? "it presented no certificate from the trusted authority"
                 : message;
     }
 }

@@ -1,17 +1,20 @@
 /**
- * The real world around a replica: threads and sockets of the JDK. One loop runs the node, one worker its disk, two threads each
- * peer. What arrives is queued for the loop, so that the node itself knows no concurrency.
+ * Runs a node on real JDK threads and sockets. One event loop runs the node, one worker handles its disk, and each peer
+ * has two threads. All input is queued for the loop, so the node itself is single-threaded.
  *
- * <p>A replica that lost its disk must not come back as the member it was (its votes and promises are gone). So replicas
- * introduce themselves by their incarnation, and talk to the one that the membership names, or, if it names none, to the one they
- * met first; whom they met they remember on their own disks, until the id is removed from the membership.
+ * <p>A node that lost its disk must not return as the same member, because its votes and acknowledged entries are gone.
+ * Nodes therefore exchange their incarnations in a handshake. A node accepts the incarnation that the membership
+ * specifies or, if it specifies none, the first incarnation that connects. It records that incarnation on its disk
+ * until the ID is removed from the membership.
  *
- * <p>The membership is that of the last applied entry, so replicas may differ in it: one that lags behind may not know the leader
- * yet, and one that joins knows nobody but whom it was given by hand. Therefore whoever belongs to the cluster is heard and answered,
- * member or not. In one case the transport is stricter than {@link dev.ariadne.raft.node.RaftNode#mayReceive} asks for: another
- * incarnation of a member than the one in the book is heard and answered only as a leader, so that a replica that was away while
- * another was replaced under the same id learns of that from whoever leads by then. It is given no vote: with two machines under one
- * id, a vote for it might be counted by both.
+ * <p>Each node uses the membership as of its last applied entry, so nodes can disagree. A lagging node may not know the
+ * leader yet, and a joining node knows only the peers that it was configured with. The transport therefore exchanges
+ * messages with every node of the cluster, even if it is not a known member.
+ *
+ * <p>In one case, the transport is stricter than {@link dev.ariadne.raft.node.RaftNode#mayReceive} requires. A node
+ * with a member's ID but a different incarnation is accepted only as a leader. This lets a node that was offline while
+ * a member was replaced under the same ID learn of the replacement from the current leader. Such a leader never
+ * receives a vote, because two nodes with the same ID could both count it.
  */
 @NullMarked
 package dev.ariadne.raft.host;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** An immutable sequence of bytes, ordered as unsigned bytes: what a client stores and what the log carries. */
+/** An immutable byte sequence, used for client data and log payloads. Sequences are compared as unsigned bytes. */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
@@ -15,19 +15,19 @@ public final class Bytes implements Comparable<Bytes> {
         this.array = array;
     }
 
-    /** A copy of the array. */
+    /** Copies the array. */
     public static Bytes copyOf(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array.clone());
     }
 
-    /** A copy of what remains in the buffer, which is consumed. */
+    /** Copies and consumes the remaining bytes of the buffer. */
     public static Bytes copyOf(ByteBuffer buffer) {
         byte[] copy = new byte[buffer.remaining()];
         buffer.get(copy);
         return wrap(copy);
     }
 
-    /** The array itself, which the caller promises never to change again. */
+    /** Wraps the array without copying it. The caller must not modify the array afterwards. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array);
     }
@@ -44,12 +44,12 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == 0;
     }
 
-    /** Puts all of them into a buffer that has room for them. */
+    /** Writes all bytes to the buffer, which must have enough space left. */
     public void putInto(ByteBuffer buffer) {
         buffer.put(array);
     }
 
-    /** A read-only view. */
+    /** Returns a read-only view. */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(array).asReadOnlyBuffer();
     }
@@ -58,7 +58,7 @@ public final class Bytes implements Comparable<Bytes> {
         return array.clone();
     }
 
-    /** The bytes read as UTF-8, with replacement characters where they are none. */
+    /** Decodes the bytes as UTF-8. Malformed input becomes replacement characters. */
     public String toUtf8() {
         return new String(array, StandardCharsets.UTF_8);
     }
@@ -78,7 +78,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(array);
     }
 
-    /** Printable ASCII as it is, anything else in hexadecimal. */
+    /** Returns the bytes as text if all of them are printable ASCII, and in hexadecimal otherwise. */
     @Override
     public String toString() {
         for (byte b : array) {

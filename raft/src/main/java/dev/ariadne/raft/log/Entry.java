@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the replicated log: data for the state machine, or a change of the membership.
+ * An entry of the replicated log. It holds either data for the state machine or a membership change.
  *
- * @param data empty in the entry with which a leader opens its term (§8), and in one that changes the membership
- * @param change of the membership; null in all others
+ * @param data empty in the no-op entry that starts a leader's term (§8), and in a membership change
+ * @param change the membership change; null in a normal entry
  */
 public record Entry(EntryId id, Bytes data, @Nullable ConfChange change) {
     public Entry {
@@ -30,13 +30,13 @@ public record Entry(EntryId id, Bytes data, @Nullable ConfChange change) {
         return id.index();
     }
 
-    /** What the entry counts against limits of messages and pages, in bytes: about its size in encoded form. */
+    /** Returns the approximate encoded size in bytes, which counts against the size limits of messages and batches. */
     public long size() {
         long payload = payloadSize();
         return 4 + varint(id.term()) + varint(id.index()) + (payload == 0 ? 0 : 1 + varint(payload) + payload);
     }
 
-    /** The part of {@link #size} that its proposer is answerable for. */
+    /** Returns the part of {@link #size} that comes from the proposal. */
     public long payloadSize() {
         return change == null ? data.length() : size(change);
     }
@@ -50,7 +50,7 @@ public record Entry(EntryId id, Bytes data, @Nullable ConfChange change) {
         return bytes;
     }
 
-    /** The change that only leaves a joint configuration is the leader's own and counts nothing. */
+    /** The leader itself proposes the change that only leaves a joint configuration, so that change has size zero. */
     private static long size(ConfChange change) {
         int context = change.context().remaining();
         return change.changes().isEmpty() && context == 0

@@ -3,13 +3,14 @@ package dev.ariadne.raft.log;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The name of a log entry: two logs that hold the same name hold the same entries up to it (the Log Matching Property, §5.3).
+ * Identifies a log entry. If two logs contain an entry with the same ID, they are identical up to that entry (the Log
+ * Matching Property, §5.3).
  *
- * @param term in which a leader created the entry; zero only before the first entry
- * @param index position in the log, the first being 1; zero only before the first entry
+ * @param term the term in which a leader created the entry; zero only before the first entry
+ * @param index the position in the log, starting at 1; zero only before the first entry
  */
 public record EntryId(long term, long index) implements Comparable<EntryId> {
-    /** Before the first entry of every log. */
+    /** The position before the first entry of every log. */
     public static final EntryId ZERO = new EntryId(0, 0);
 
     public EntryId {

@@ -2,19 +2,21 @@ package dev.ariadne.raft.log;
 
 import java.util.List;
 
-/** The durable part of the log, as the core reads it. It changes only between two calls into the core. */
+/** The core's read-only view of the durable part of the log. It must not change during a call into the core. */
 public interface LogStorage {
-    /** The index after the last one that a snapshot has replaced; one more than {@link #lastIndex} when empty. */
+    /** Returns the first index that has not been compacted, or {@link #lastIndex} + 1 if the log is empty. */
     long firstIndex();
 
     long lastIndex();
 
-    /** The term of an entry from {@code firstIndex - 1} to {@code lastIndex}; zero for any other index. */
+    /** Returns the term at an index from {@code firstIndex - 1} to {@code lastIndex}, or zero for any other index. */
     long termAt(long index);
 
-    /** Entries from {@code from} on and before {@code to}, at least one, and as many as {@code maxBytes} allow. */
+    /** Returns the entries in {@code [from, to)} that fit in {@code maxBytes}, but at least one. */
     List<Entry> entries(long from, long to, long maxBytes);
 
-    /** The latest snapshot; at index zero, and holding the first configuration, before there was any. */
+    /**
+     * Returns the latest snapshot. Before the first snapshot, the result has index zero and the initial configuration.
+     */
     Snapshot snapshot();
 }

@@ -5,20 +5,20 @@ import static com.google.common.base.Verify.verify;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@link LogStorage} that mirrors in memory what its owner has made durable. */
+/** A {@link LogStorage} that keeps an in-memory copy of the entries that the application has made durable. */
 public final class MemoryLog implements LogStorage {
-    /** Contiguous; the first one follows {@link #base}. */
+    /** Contiguous entries, starting right after {@link #base}. */
     private final List<Entry> entries = new ArrayList<>();
 
-    /** The entry before the first one held. Invariant: {@code base.index <= snapshot.index}. */
+    /** The entry just before the first one in memory. Invariant: {@code base.index <= snapshot.index}. */
     private EntryId base;
 
     private Snapshot snapshot;
 
     /**
-     * A log as recovered.
+     * Creates a log from recovered state.
      *
-     * @param base the entry before the first of {@code entries}, at or below the snapshot
+     * @param base the entry just before the first of {@code entries}; its index must not exceed the snapshot's
      */
     public MemoryLog(Snapshot snapshot, EntryId base, List<Entry> entries) {
         this.snapshot = snapshot;
@@ -32,7 +32,7 @@ public final class MemoryLog implements LogStorage {
                 lastIndex());
     }
 
-    /** Appends entries, replacing from the first of them on what is there. */
+    /** Appends entries. Existing entries at or after the first new index are discarded. */
     public void append(List<Entry> added) {
         if (added.isEmpty()) {
             return;
@@ -43,7 +43,7 @@ public final class MemoryLog implements LogStorage {
         entries.addAll(added);
     }
 
-    /** Takes note of a snapshot of a prefix of this log, which {@link #compact} may then forget. */
+    /** Records a snapshot of a prefix of this log. {@link #compact} may then discard that prefix. */
     public void snapshotTaken(Snapshot taken) {
         verify(taken.index() <= lastIndex(), "snapshot %s beyond the log's end %s", taken.last(), lastIndex());
         if (taken.index() > snapshot.index()) {
@@ -51,7 +51,7 @@ public final class MemoryLog implements LogStorage {
         }
     }
 
-    /** Forgets the entries up to {@code index}, which a snapshot must cover. */
+    /** Discards the entries up to and including {@code index}. A snapshot must cover them. */
     public void compact(long index) {
         verify(index <= snapshot.index(), "compaction to %s beyond the snapshot at %s", index, snapshot.index());
         if (index > base.index()) {
@@ -61,7 +61,10 @@ public final class MemoryLog implements LogStorage {
         }
     }
 
-    /** The last index up to which entries can be forgotten so that of those up to {@code index} so many bytes are left at most. */
+    /**
+     * Returns the index up to which the log must be compacted so that the remaining entries up to {@code index} take at
+     * most {@code bytesMax} bytes.
+     */
     public long excess(long index, long bytesMax) {
         long bytes = 0;
         long from = index;
@@ -75,7 +78,7 @@ public final class MemoryLog implements LogStorage {
         return from;
     }
 
-    /** Replaces everything by a snapshot received from a leader. */
+    /** Replaces the whole log with a snapshot received from a leader. */
     public void reset(Snapshot received) {
         snapshot = received;
         base = received.last();
@@ -116,7 +119,7 @@ public final class MemoryLog implements LogStorage {
         return new EntryId(termAt(lastIndex()), lastIndex());
     }
 
-    /** A copy of the longest prefix that fits into {@code maxBytes}, but at least one entry if there is any. */
+    /** Returns a copy of the longest prefix that fits in {@code maxBytes}, but at least one entry if there is any. */
     static List<Entry> limit(List<Entry> entries, long maxBytes) {
         long bytes = 0;
         int count = 0;

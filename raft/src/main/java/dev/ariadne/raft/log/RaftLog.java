@@ -7,30 +7,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as the core sees it: the durable part in a {@link LogStorage}, and the unstable part, which is still on its way there.
+ * The core's view of the log: the durable part in a {@link LogStorage}, followed by the unstable part, which is not
+ * durable yet.
  *
- * <p>The unstable part is handed out once for writing ({@link #takeUnstable}) and stays here until its owner says that it is
- * durable ({@link #persisted}). By then a new leader may have replaced it; the answer is for the entries as they were, so it
- * counts only where the term still matches.
+ * <p>Each unstable entry is handed out for writing once ({@link #takeUnstable}) and stays here until the application
+ * reports that it is durable ({@link #persisted}). A new leader may have replaced the entry in the meantime. The report
+ * refers to the entry that was handed out, so it counts only if the term still matches.
  */
 public final class RaftLog {
     private final LogStorage storage;
 
-    /** Entries from {@link #offset} on that are not known durable. */
+    /** The entries starting at {@link #offset}, which are not known to be durable. */
     private final List<Entry> unstable = new ArrayList<>();
 
-    /** Index of the first unstable entry, or of the next one when there is none. */
+    /** The index of the first unstable entry, or of the next entry if all entries are durable. */
     private long offset;
 
     /** Unstable entries below this index have been handed out. Invariant: {@code offset <= handedOut <= lastIndex + 1}. */
     private long handedOut;
 
-    /** A snapshot from the leader that is not known durable; while there is one, nothing is applied. */
+    /** A snapshot from the leader that is not known to be durable. No entry is applied while it is pending. */
     private @Nullable Snapshot pendingSnapshot;
 
     private boolean snapshotHandedOut;
 
-    /** Highest index known committed. Invariant: {@code applied <= applying <= commit <= lastIndex}. */
+    /** Highest index known to be committed. Invariant: {@code applied <= applying <= commit <= lastIndex}. */
     private long commit;
 
     /** Highest index handed out for applying. */
@@ -39,20 +40,23 @@ public final class RaftLog {
     /** Highest index the state machine has applied. */
     private long applied;
 
-    /** Size of what is handed out for applying and not applied yet, and how much there may be before more is handed out. */
+    /** The size of the entries that were handed out for applying but are not applied yet, and its limit. */
     private long applyingBytes;
 
     private final long applyingBytesMax;
 
-    /** Whether the last page of committed entries was cut short, or the budget is used up. */
+    /** Whether the last batch of committed entries was cut short by the size limit, or the limit has been reached. */
     private boolean applyingPaused;
 
-    /** Whether entries that are not durable yet may be applied, since their owner makes them durable first. */
+    /** Whether unstable entries may be handed out for applying, because the application persists them first. */
     private final boolean appliesUnstable;
 
     /**
-     * @param commit as recovered; the state machine starts from the storage's snapshot
-     * @param applyingBytesMax size of committed entries that may be handed out and not applied yet; one always may
+     * Creates a log on top of recovered storage.
+     *
+     * @param commit the recovered commit index; the state machine starts from the storage's snapshot
+     * @param applyingBytesMax the maximum size of committed entries that are handed out but not applied yet; one entry
+     *     is always allowed
      */
     public RaftLog(LogStorage storage, long commit, long applyingBytesMax, boolean appliesUnstable) {
         this.storage = storage;
@@ -86,17 +90,17 @@ public final class RaftLog {
         return applied;
     }
 
-    /** The last entry handed out for applying. */
+    /** Returns the highest index that was handed out for applying. */
     public long applying() {
         return applying;
     }
 
-    /** The first index that is not known durable. */
+    /** Returns the first index that is not known to be durable. */
     public long offset() {
         return offset;
     }
 
-    /** The first index that has not been handed out for writing. */
+    /** Returns the first index that has not been handed out for writing. */
     public long handedOut() {
         return handedOut;
     }
@@ -110,12 +114,12 @@ public final class RaftLog {
         return storage.snapshot();
     }
 
-    /** The last entry of the snapshot that is being installed; null when none is. */
+    /** Returns the last entry of the snapshot that is being installed, or null if no snapshot is pending. */
     public @Nullable EntryId pendingSnapshot() {
         return pendingSnapshot == null ? null : pendingSnapshot.last();
     }
 
-    /** The term of the entry at an index, or zero where this log does not know it. */
+    /** Returns the term of the entry at an index, or zero if the term is unknown. */
     public long termAt(long index) {
         if (index >= offset) {
             return index > lastIndex()
@@ -128,17 +132,17 @@ public final class RaftLog {
         return storage.termAt(index);
     }
 
-    /** Whether this log holds that entry; the Log Matching Property makes it an answer for the whole prefix. */
+    /** Whether this log contains the entry. If it does, the Log Matching Property covers the whole prefix. */
     public boolean matches(EntryId id) {
         return termAt(id.index()) == id.term() && id.index() <= lastIndex();
     }
 
-    /** Entries from {@code from} to the end, at least one, and as many as {@code maxBytes} allow. */
+    /** Returns the entries starting at {@code from} that fit in {@code maxBytes}, but at least one. */
     public List<Entry> entries(long from, long maxBytes) {
         return slice(from, lastIndex() + 1, maxBytes);
     }
 
-    /** Entries from {@code from} on and before {@code to}, at least one, and as many as {@code maxBytes} allow. */
+    /** Returns the entries in {@code [from, to)} that fit in {@code maxBytes}, but at least one. */
     public List<Entry> slice(long from, long to, long maxBytes) {
         if (from >= to) {
             return List.of();
@@ -155,17 +159,17 @@ public final class RaftLog {
         return MemoryLog.limit(both, maxBytes);
     }
 
-    /** What an append did to the part of the log that is not known durable. */
+    /** The effect of an append on the unstable part of the log. */
     public enum Appending {
-        /** Went on at its end. */
+        /** The entries were added at the end. */
         EXTENDED,
-        /** Replaced all of it, and perhaps durable entries before it. */
+        /** The entries replaced the whole unstable part, and possibly durable entries before it. */
         REPLACED,
-        /** Replaced its end. */
+        /** The entries replaced a suffix of the unstable part. */
         TRUNCATED
     }
 
-    /** A leader appends at its end; a follower replaces a suffix, never one that is committed. */
+    /** Appends entries. A leader only extends its log. A follower may replace a suffix, but never a committed entry. */
     public Appending append(List<Entry> entries) {
         if (entries.isEmpty()) {
             return Appending.EXTENDED;
@@ -186,8 +190,9 @@ public final class RaftLog {
     }
 
     /**
-     * The first of these entries that this log lacks or holds with another term; zero where it has them all. A follower appends
-     * only from there on: an old, shorter message must not cut off what came later (§5.3, "if an existing entry conflicts").
+     * Returns the index of the first given entry that this log lacks or has with a different term, or zero if the log
+     * has all of them. A follower appends only from that index, because a delayed, shorter message must not truncate
+     * newer entries (§5.3, "if an existing entry conflicts").
      */
     public long firstConflict(List<Entry> entries) {
         for (Entry entry : entries) {
@@ -199,8 +204,8 @@ public final class RaftLog {
     }
 
     /**
-     * The highest entry at or below {@code index} whose term is at most {@code term}: everything above cannot match a log whose
-     * entry at {@code index} has that term, so a whole term of conflicts is skipped in one round trip (§5.3).
+     * Returns the last entry at or below {@code index} whose term is at most {@code term}. Later entries cannot match a
+     * log that has {@code term} at {@code index}, so one round trip skips a whole term of conflicting entries (§5.3).
      */
     public EntryId lastAtMost(long index, long term) {
         for (long i = index; i >= firstIndex() - 1; i--) {
@@ -212,7 +217,7 @@ public final class RaftLog {
         return new EntryId(0, Math.min(index, firstIndex() - 1));
     }
 
-    /** Raises the commit index; never lowers it. Returns whether it moved. */
+    /** Raises the commit index, and never lowers it. Returns whether it changed. */
     public boolean commitTo(long index) {
         verify(index <= lastIndex(), "commit %s beyond the log's end %s", index, lastIndex());
         if (index <= commit) {
@@ -222,7 +227,7 @@ public final class RaftLog {
         return true;
     }
 
-    /** Replaces the whole log by a snapshot that reaches beyond what is committed here (§7). */
+    /** Replaces the whole log with a snapshot that extends beyond the commit index (§7). */
     public void restore(Snapshot snapshot) {
         verify(snapshot.index() > commit, "snapshot %s is behind commit %s", snapshot.last(), commit);
         unstable.clear();
@@ -237,7 +242,7 @@ public final class RaftLog {
         return handedOut <= lastIndex() || (pendingSnapshot != null && !snapshotHandedOut);
     }
 
-    /** The entries that have not been handed out for writing yet. */
+    /** Hands out the entries that have not been handed out for writing yet. */
     public List<Entry> takeUnstable() {
         if (handedOut > lastIndex()) {
             return List.of();
@@ -247,12 +252,12 @@ public final class RaftLog {
         return fresh;
     }
 
-    /** The last entry that is not known durable; null when all are. */
+    /** Returns the last unstable entry, or null if all entries are durable. */
     public @Nullable EntryId lastUnstable() {
         return unstable.isEmpty() ? null : last();
     }
 
-    /** The snapshot that has not been handed out for installing yet. */
+    /** Hands out the pending snapshot for installation. Returns null if no snapshot is waiting to be handed out. */
     public @Nullable Snapshot takeSnapshot() {
         if (snapshotHandedOut) {
             return null;
@@ -261,7 +266,10 @@ public final class RaftLog {
         return pendingSnapshot;
     }
 
-    /** The storage holds the entries up to this one, as they were when they were handed out; false if they no longer are. */
+    /**
+     * Records that the entries up to {@code last} are durable, in the form in which they were handed out. Returns false
+     * if that entry has been replaced since, or was already known to be durable.
+     */
     public boolean persisted(EntryId last) {
         if (last.index() < offset || !matches(last)) {
             return false;
@@ -272,10 +280,10 @@ public final class RaftLog {
         return true;
     }
 
-    /** The storage and the state machine hold this snapshot. */
+    /** Records that the storage and the state machine have installed this snapshot. */
     public void installed(EntryId last) {
         if (pendingSnapshot == null || !pendingSnapshot.last().equals(last)) {
-            return; // a newer one has arrived meanwhile
+            return; // a newer snapshot has arrived in the meantime
         }
         pendingSnapshot = null;
         snapshotHandedOut = false;
@@ -289,7 +297,7 @@ public final class RaftLog {
         return !applyingPaused && pendingSnapshot == null && applying < appliable();
     }
 
-    /** Committed entries to apply next, as many as the budget allows. */
+    /** Hands out the next committed entries to apply, up to the size limit. */
     public List<Entry> takeCommitted() {
         if (!hasCommitted()) {
             return List.of();
@@ -301,19 +309,19 @@ public final class RaftLog {
         return next;
     }
 
-    /** Only durable entries are applied, so that a state never depends on what a crash takes back. */
+    /** Only durable entries are applied, so that the state machine never depends on entries that a crash could lose. */
     private long appliable() {
         return appliesUnstable ? commit : Math.min(commit, offset - 1);
     }
 
-    /** The state machine has applied these entries, the first ones that were handed out for it and not applied yet. */
+    /** Records that the state machine has applied these entries, which must be the oldest outstanding ones. */
     public void applied(List<Entry> entries) {
         if (entries.isEmpty()) {
             return;
         }
         long last = entries.get(entries.size() - 1).index();
         verify(last <= applying, "applied %s, beyond %s, the last one handed out", last, applying);
-        applied = Math.max(applied, last); // a snapshot may have overtaken it
+        applied = Math.max(applied, last); // a snapshot may have advanced it further
         applyingBytes = last == applying ? 0 : Math.max(0, applyingBytes - size(entries));
         applyingPaused = applyingBytes >= applyingBytesMax;
     }

@@ -4,17 +4,17 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 
 /**
- * What a snapshot stands for; its contents stay in a file and travel in chunks.
+ * The metadata of a snapshot. The contents are stored in a file and transferred in chunks.
  *
- * @param last the last entry it includes
- * @param configuration in force at that entry
- * @param addresses of its members at that entry
+ * @param last the last entry that the snapshot includes
+ * @param configuration the configuration as of that entry
+ * @param addresses the contacts of the members as of that entry
  */
 public record Snapshot(EntryId last, Configuration configuration, AddressBook addresses) {
-    /** One before the first entry of all. */
+    /** The empty snapshot before the first log entry. */
     public static final Snapshot NOTHING = new Snapshot(EntryId.ZERO, Configuration.EMPTY);
 
-    /** One of members whose addresses are known otherwise. */
+    /** Creates the metadata without an address book, for applications that track addresses elsewhere. */
     public Snapshot(EntryId last, Configuration configuration) {
         this(last, configuration, AddressBook.EMPTY);
     }

@@ -1,4 +1,4 @@
-/** The replicated log (§5.3): its entries, the part that is not durable yet, and where the durable part is read from. */
+/** The replicated log (§5.3): entries, the unstable suffix that is not durable yet, and access to the durable part. */
 @NullMarked
 package dev.ariadne.raft.log;
 

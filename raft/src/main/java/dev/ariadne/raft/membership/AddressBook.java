@@ -7,8 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contacts of the members: like the {@link Configuration}, a fold of the changes in a prefix of the log, so that a replica
- * which restarts or joins knows the others without being told by hand. Immutable.
+ * The contacts of the members. Like the {@link Configuration}, an address book is the result of applying the membership
+ * changes in a prefix of the log, so a node that restarts or joins finds its peers without manual configuration.
+ * Immutable.
  */
 public record AddressBook(SortedMap<NodeId, Contact> contacts) {
     public static final AddressBook EMPTY = new AddressBook(new TreeMap<>());
@@ -17,17 +18,17 @@ public record AddressBook(SortedMap<NodeId, Contact> contacts) {
         contacts = Collections.unmodifiableSortedMap(new TreeMap<>(contacts));
     }
 
-    /** The book with nothing but this contact. */
+    /** Returns an address book with a single contact. */
     public static AddressBook of(NodeId id, Contact contact) {
         return EMPTY.with(id, contact);
     }
 
-    /** The contact of a member; null if none was ever given. */
+    /** Returns the contact of a member, or null if none was ever recorded. */
     public @Nullable Contact get(NodeId id) {
         return contacts.get(id);
     }
 
-    /** This book with one more contact, or a newer one. */
+    /** Returns a copy of this address book with the given contact added or replaced. */
     public AddressBook with(NodeId id, Contact contact) {
         TreeMap<NodeId, Contact> all = new TreeMap<>(contacts);
         all.put(id, contact);
@@ -35,8 +36,9 @@ public record AddressBook(SortedMap<NodeId, Contact> contacts) {
     }
 
     /**
-     * The book after a change: with what the change says, and without those who are members no more. Of which incarnation a member
-     * is can be said once; who is to take its place is another member under the same id, and comes after it was removed.
+     * Returns the address book after a membership change: the contacts in {@code change} are merged in, and nodes that
+     * are not in {@code members} are dropped. A member's incarnation can be set only once. To replace a member under
+     * the same ID, remove it first and then add the replacement.
      */
     public AddressBook after(AddressBook change, Collection<NodeId> members) {
         TreeMap<NodeId, Contact> all = new TreeMap<>(contacts);

@@ -7,18 +7,20 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Computes the configuration that follows from another by a change (§6 and §4.3 of the dissertation). Voters change either one at
- * a time, which lets any two successive quorums share a voter, or any number at once through a joint configuration.
+ * Computes the configuration that results from a membership change (§6 of the paper, §4.3 of the dissertation). A
+ * change either adds or removes one voter, so that successive quorums overlap, or changes any number of voters through
+ * a joint configuration.
  *
- * <p>Every change is idempotent: adding who is there and removing who is not does nothing. While joint, whoever is an outgoing
- * voter stays a member until the joint configuration is left, and is no learner before that.
+ * <p>Every change is idempotent: adding an existing member or removing a non-member has no effect. An outgoing voter
+ * remains a member until the joint configuration is left, and cannot become a learner before then.
  */
 public final class Changer {
     /**
-     * What a change leads to.
+     * The result of a membership change.
      *
-     * @param added members of whose log nothing is known, in ascending order: the new ones, and who was removed and added again
-     * @param removed who is no member any more, in ascending order
+     * @param added the members whose logs are unknown, in ascending order: new members, and members that were removed
+     *     and added again
+     * @param removed the nodes that are no longer members, in ascending order
      */
     public record Result(Configuration configuration, List<NodeId> added, List<NodeId> removed) {}
 
@@ -27,10 +29,10 @@ public final class Changer {
     private final SortedSet<NodeId> outgoing;
     private final SortedSet<NodeId> learners;
 
-    /** Invariant: a part of {@link #outgoing}. */
+    /** Invariant: a subset of {@link #outgoing}. */
     private final SortedSet<NodeId> learnersNext;
 
-    /** Invariant: members, that is in {@link #voters}, {@link #outgoing} or {@link #learners}. */
+    /** Invariant: every element is in {@link #voters}, {@link #outgoing} or {@link #learners}. */
     private final SortedSet<NodeId> added = new TreeSet<>();
 
     private boolean autoLeave;
@@ -44,7 +46,9 @@ public final class Changer {
         autoLeave = before.autoLeave();
     }
 
-    /** Applies a change in the way that it asks for. */
+    /**
+     * Applies a change as a simple change, or by entering or leaving a joint configuration, as the change specifies.
+     */
     public static Result apply(Configuration before, ConfChange change) throws ConfChangeException {
         if (change.leavesJoint()) {
             return leaveJoint(before);
@@ -55,7 +59,7 @@ public final class Changer {
         return simple(before, change.changes());
     }
 
-    /** Applies changes that together add or remove one voter at most. */
+    /** Applies changes that together add or remove at most one voter. */
     public static Result simple(Configuration before, List<Single> changes) throws ConfChangeException {
         refuseIf(before.isJoint(), "can't apply simple config change in joint config");
         Changer changer = new Changer(before);
@@ -64,7 +68,7 @@ public final class Changer {
         return changer.result();
     }
 
-    /** Applies changes to the incoming half, and keeps the voters of before as the outgoing one. */
+    /** Applies changes to the incoming half, and keeps the previous voters as the outgoing half. */
     public static Result enterJoint(Configuration before, boolean autoLeave, List<Single> changes)
             throws ConfChangeException {
         refuseIf(before.isJoint(), "config is already joint");
@@ -76,7 +80,7 @@ public final class Changer {
         return changer.result();
     }
 
-    /** Drops the outgoing half, and makes learners of those who were to become some. */
+    /** Drops the outgoing half, and turns the nodes in {@code learnersNext} into learners. */
     public static Result leaveJoint(Configuration before) throws ConfChangeException {
         refuseIf(!before.isJoint(), "can't leave a non-joint config");
         Changer changer = new Changer(before);
@@ -112,7 +116,7 @@ public final class Changer {
     private void makeLearner(NodeId node) {
         track(node);
         voters.remove(node);
-        // Who has a vote in the outgoing half has one to the end: it becomes a learner when that half is dropped.
+        // An outgoing voter keeps its vote until the joint configuration is left, and only then becomes a learner.
         (outgoing.contains(node) ? learnersNext : learners).add(node);
     }
 

@@ -7,38 +7,38 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the membership as an entry of the log carries it. The two kinds are those of etcd: the second can do all that the
- * first can, which is kept for who speaks etcd's older form.
+ * A membership change, as stored in a log entry. The two variants are those of etcd. {@link V2} can express everything
+ * that {@link V1} can; {@code V1} exists for compatibility with etcd's older form.
  */
 public sealed interface ConfChange {
-    /** What to do, in this order. */
+    /** The individual changes, in the order in which they are applied. */
     List<Single> changes();
 
-    /** A read-only view of bytes for the application, such as the address of a new member. */
+    /** A read-only view of application data, such as the address of a new member. */
     ByteBuffer context();
 
-    /** How to carry it out. */
+    /** Determines whether the change uses a joint configuration, and how that configuration is left. */
     Transition transition();
 
-    /** Whether this leaves the joint configuration. */
+    /** Whether this change leaves the joint configuration. */
     default boolean leavesJoint() {
         return transition() == Transition.AUTO && changes().isEmpty();
     }
 
-    /** Whether this goes through a joint configuration. */
+    /** Whether this change enters a joint configuration. */
     default boolean entersJoint() {
         return transition() != Transition.AUTO || changes().size() > 1;
     }
 
-    /** Whether the leader leaves the joint configuration that this enters without being asked. */
+    /** Whether this change enters a joint configuration that the leader leaves automatically. */
     default boolean autoLeaves() {
         return entersJoint() && transition() != Transition.JOINT_EXPLICIT;
     }
 
     /**
-     * One change, carried out without a joint configuration.
+     * A single change that is applied without a joint configuration.
      *
-     * @param id chosen by the proposer to recognize its change; not interpreted here
+     * @param id chosen by the proposer to recognize its change; not interpreted by this library
      */
     record V1(long id, Single change, ByteBuffer context) implements ConfChange {
         public V1 {
@@ -66,7 +66,10 @@ public sealed interface ConfChange {
         }
     }
 
-    /** Any number of changes, carried out together; without any, and with {@link Transition#AUTO}, it leaves the joint configuration. */
+    /**
+     * Any number of changes that are applied together. An empty list with {@link Transition#AUTO} leaves the joint
+     * configuration.
+     */
     record V2(Transition transition, List<Single> changes, ByteBuffer context) implements ConfChange {
         /** The change that leaves a joint configuration. */
         public static final V2 LEAVE_JOINT = new V2(Transition.AUTO, List.of(), ByteBuffer.allocate(0));
@@ -87,22 +90,22 @@ public sealed interface ConfChange {
         }
     }
 
-    /** How a {@link V2} is carried out. */
+    /** The ways in which a {@link V2} can be applied. */
     enum Transition {
-        /** Directly if it is one change at most, else like {@link #JOINT_IMPLICIT}. */
+        /** Applies at most one change directly. Several changes are applied as with {@link #JOINT_IMPLICIT}. */
         AUTO,
-        /** Through a joint configuration, which the leader leaves as soon as it can. */
+        /** Enters a joint configuration, which the leader leaves as soon as it can. */
         JOINT_IMPLICIT,
-        /** Through a joint configuration, which lasts until {@link V2#LEAVE_JOINT} is proposed. */
+        /** Enters a joint configuration, which lasts until {@link V2#LEAVE_JOINT} is proposed. */
         JOINT_EXPLICIT
     }
 
-    /** What to do with a node. The letter of the compact form is the first of {@code voter, learner, remove, update}. */
+    /** The operation on a node. The text form uses the first letter of {@code voter, learner, remove, update}. */
     enum Kind {
         ADD_VOTER('v'),
         ADD_LEARNER('l'),
         REMOVE('r'),
-        /** Tells the application something about a member; the membership stays. */
+        /** Passes information about a member to the application, and does not change the membership. */
         UPDATE('u');
 
         private final char letter;
@@ -113,15 +116,16 @@ public sealed interface ConfChange {
     }
 
     /**
-     * What to do with one node, written as in {@code v1}.
+     * An operation on one node. Its text form is, for example, {@code v1}.
      *
-     * @param node null in a change that was withdrawn after it was proposed, written with id 0: it counts and does nothing
+     * @param node null if the change was cancelled after it was proposed. Such a change is written with ID 0. It counts
+     *     as a change but has no effect.
      */
     record Single(Kind kind, @Nullable NodeId node) {
         /**
-         * Reads changes separated by blanks, as in {@code v1 l2 r3 u4}.
+         * Parses changes separated by whitespace, as in {@code v1 l2 r3 u4}.
          *
-         * @throws IllegalArgumentException naming the word that is no change
+         * @throws IllegalArgumentException if a word is not a valid change; the message names the word
          */
         public static List<Single> parseAll(String text) {
             return Arrays.stream(text.split("\\s+"))

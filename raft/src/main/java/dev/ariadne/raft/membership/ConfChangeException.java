@@ -1,6 +1,6 @@
 package dev.ariadne.raft.membership;
 
-/** A change that its configuration does not admit; the message says in one line why, in etcd's words. */
+/** Thrown if a membership change is not valid for the current configuration. The one-line messages are etcd's. */
 public final class ConfChangeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who takes part in the cluster: the fold of the membership changes in a prefix of the log. All lists are in ascending order and
- * without duplicates, whatever order they are given in, so that equal configurations are equal records.
+ * The membership of a cluster: the result of applying the membership changes in a prefix of the log. The constructor
+ * sorts all lists and removes duplicates, so equal configurations are equal records.
  *
- * <p>The configuration without any member is that of a replica which is to join and does not know its cluster yet: it decides
- * nothing and campaigns for nothing. No change leads back to it, see {@link Changer}.
+ * <p>The empty configuration belongs to a joining node that does not know its cluster yet. Such a node decides nothing
+ * and never campaigns. No change can produce the empty configuration; see {@link Changer}.
  *
- * @param voters who votes, and while joint the half that will remain; empty only if everything is
- * @param votersOutgoing while joint (§6), the voters as they were before; else empty
- * @param learners who receives the log and has no vote; disjoint from the voters of both halves
- * @param learnersNext outgoing voters that become learners when the joint configuration is left; until then they have a vote
- * @param autoLeave whether the leader proposes to leave the joint configuration by itself; only while joint
+ * @param voters the voters, or the incoming half of a joint configuration; empty only if all other lists are empty
+ * @param votersOutgoing the previous voters in a joint configuration (§6); otherwise empty
+ * @param learners the members that receive the log but do not vote; disjoint from the voters of both halves
+ * @param learnersNext outgoing voters that become learners when the joint configuration is left; they vote until then
+ * @param autoLeave whether the leader automatically proposes to leave the joint configuration; false unless joint
  */
 public record Configuration(
         List<NodeId> voters,
@@ -26,7 +26,7 @@ public record Configuration(
         List<NodeId> learners,
         List<NodeId> learnersNext,
         boolean autoLeave) {
-    /** Without any member. */
+    /** The configuration without members. */
     public static final Configuration EMPTY = of();
 
     public Configuration {
@@ -51,13 +51,13 @@ public record Configuration(
         return List.copyOf(ids.stream().sorted().distinct().toList());
     }
 
-    /** The configuration of the voters with these ids, not joint and without learners. */
+    /** Returns a configuration with the given voters that is not joint and has no learners. */
     public static Configuration of(long... voters) {
         List<NodeId> ids = Arrays.stream(voters).mapToObj(NodeId::of).toList();
         return new Configuration(ids, List.of(), List.of(), List.of(), false);
     }
 
-    /** Whether it has a vote in at least one half. */
+    /** Whether the node is a voter in at least one half. */
     public boolean isVoter(NodeId id) {
         return voters.contains(id) || votersOutgoing.contains(id);
     }
@@ -70,7 +70,7 @@ public record Configuration(
         return !votersOutgoing.isEmpty();
     }
 
-    /** Everybody whom a leader sends the log to, itself included, in ascending order. */
+    /** Returns all voters and learners, including the leader, in ascending order. */
     public List<NodeId> members() {
         return Stream.of(voters, votersOutgoing, learners)
                 .flatMap(List::stream)

@@ -3,34 +3,36 @@ package dev.ariadne.raft.membership;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How to reach a member, and how to know it.
+ * The address and identity of a member.
  *
- * @param address for the transport; means nothing here
- * @param incarnation that of the member's disk, so that a machine which lost its disk is not taken for the member it was; 0 if
- *     whoever first comes under the member's id is it
- * @param toVote whether it learns only in order to vote: it is to be made a voter once it has caught up
+ * @param address the transport address; not interpreted by this package
+ * @param incarnation the incarnation of the member's disk, which prevents a node that lost its disk from being mistaken
+ *     for the original member. If 0, the first node that connects with the member's ID is accepted as the member.
+ * @param toVote whether the member is a learner that should be promoted to voter once it has caught up
  */
 public record Contact(String address, long incarnation, boolean toVote) {
     public Contact {
         checkArgument(incarnation >= 0, "negative incarnation %s", incarnation);
     }
 
-    /** Of a member that stays what it is. */
+    /** Creates the contact of a member that is not waiting for promotion. */
     public Contact(String address, long incarnation) {
         this(address, incarnation, false);
     }
 
-    /** The same member, of whom the incarnation is known. */
+    /** Returns a copy with the given incarnation. */
     public Contact withIncarnation(long known) {
         return new Contact(address, known, toVote);
     }
 
-    /** The same member, once it is what it was to become. */
+    /** Returns a copy that is no longer marked for promotion. */
     public Contact settled() {
         return new Contact(address, incarnation);
     }
 
-    /** What holds of a member of whom this is known, and then the other is said. */
+    /**
+     * Merges an update into this contact. An update that names a different incarnation than the known one is ignored.
+     */
     Contact after(Contact said) {
         if (incarnation == 0 || said.incarnation == incarnation) {
             return said;

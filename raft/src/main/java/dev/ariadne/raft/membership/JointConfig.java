@@ -6,14 +6,14 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The quorum rule while the voters change: what needs a quorum needs one of either half (§6), so that neither the old voters nor
- * the new ones can decide alone. With an empty outgoing half it is the majority rule of the incoming one.
+ * The quorum rule of joint consensus. Every decision needs a majority of both halves (§6), so neither the old nor the
+ * new voters can decide alone. If the outgoing half is empty, a majority of the incoming half is enough.
  *
- * @param incoming the voters that will remain
- * @param outgoing the voters as they were; empty unless the configuration is joint
+ * @param incoming the new voters
+ * @param outgoing the previous voters; empty unless the configuration is joint
  */
 public record JointConfig(Majority incoming, Majority outgoing) {
-    /** Who has a vote in at least one half, in ascending order. */
+    /** Returns the voters of both halves, in ascending order. */
     public List<NodeId> voters() {
         return Stream.concat(incoming.voters().stream(), outgoing.voters().stream())
                 .sorted()
@@ -21,7 +21,7 @@ public record JointConfig(Majority incoming, Majority outgoing) {
                 .toList();
     }
 
-    /** What the votes decide: won only in both halves, lost as soon as in one. */
+    /** Tallies the votes. An election is won if both halves are won, and lost as soon as either half is lost. */
     public VoteResult vote(Map<NodeId, Boolean> votes) {
         VoteResult first = incoming.vote(votes);
         VoteResult second = outgoing.vote(votes);
@@ -31,7 +31,10 @@ public record JointConfig(Majority incoming, Majority outgoing) {
         return first == VoteResult.LOST || second == VoteResult.LOST ? VoteResult.LOST : VoteResult.PENDING;
     }
 
-    /** The highest index that a quorum of both halves has acknowledged; {@code Long.MAX_VALUE} without voters. */
+    /**
+     * Returns the highest index that a majority of both halves has acknowledged, or {@code Long.MAX_VALUE} if there are
+     * no voters.
+     */
     public long committedIndex(ToLongFunction<NodeId> acknowledged) {
         return Math.min(incoming.committedIndex(acknowledged), outgoing.committedIndex(acknowledged));
     }

@@ -6,23 +6,25 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The majority quorum over a set of voters: any two majorities share a member (§5.2).
+ * A majority quorum over a set of voters. Any two majorities overlap (§5.2).
  *
- * @param voters without duplicates; empty only as the half of a {@link JointConfig} that is not joint
+ * @param voters the voters, without duplicates; empty only for the outgoing half of a {@link JointConfig} that is not
+ *     joint
  */
 public record Majority(List<NodeId> voters) {
     public Majority {
         voters = List.copyOf(voters);
     }
 
-    /** How many voters make a quorum. */
+    /** Returns the number of voters that form a quorum. */
     public int size() {
         return voters.size() / 2 + 1;
     }
 
     /**
-     * What the votes decide, where {@code true} is a granted one and a voter that is absent has not answered. Without voters every
-     * vote is won, so that an absent half of a {@link JointConfig} leaves the decision to the other.
+     * Tallies the votes. {@code true} is a granted vote, and a voter that is missing from the map has not responded.
+     * With no voters the result is always {@code WON}, so that an empty half of a {@link JointConfig} leaves the
+     * decision to the other half.
      */
     public VoteResult vote(Map<NodeId, Boolean> votes) {
         if (voters.isEmpty()) {
@@ -44,7 +46,7 @@ public record Majority(List<NodeId> voters) {
         return granted + missing >= size() ? VoteResult.PENDING : VoteResult.LOST;
     }
 
-    /** The highest index that a quorum has acknowledged, given what each voter has; {@code Long.MAX_VALUE} without voters. */
+    /** Returns the highest index that a quorum has acknowledged, or {@code Long.MAX_VALUE} if there are no voters. */
     public long committedIndex(ToLongFunction<NodeId> acknowledged) {
         if (voters.isEmpty()) {
             return Long.MAX_VALUE;

@@ -3,9 +3,9 @@ package dev.ariadne.raft.membership;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The name of a replica, unique in its cluster for ever: a machine that lost its disk comes back under another incarnation.
+ * The ID of a node, permanently unique within its cluster. A node that lost its disk returns with a new incarnation.
  *
- * @param value positive; zero is kept for "nobody" in encoded form, and {@code null} says it in Java
+ * @param value a positive number. Zero is reserved to encode "no node", which is {@code null} in Java.
  */
 public record NodeId(long value) implements Comparable<NodeId> {
     public NodeId {

@@ -1,6 +1,6 @@
 package dev.ariadne.raft.membership;
 
-/** What the votes cast so far decide. */
+/** The outcome of an election, given the votes received so far. */
 public enum VoteResult {
     PENDING,
     LOST,

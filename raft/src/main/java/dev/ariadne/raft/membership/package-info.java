@@ -1,16 +1,17 @@
 /**
- * Who votes, what a quorum of them is, and how both change (§5.2 and §6 of the paper, chapter 4 of the dissertation).
+ * Cluster membership, quorums and membership changes (§5.2 and §6 of the paper, chapter 4 of the dissertation).
  *
- * <p>The rules and the words are etcd's, and so are its additions to the paper: learners, {@code learnersNext}, and the joint
- * configuration that is left by itself. Where we differ from etcd:
+ * <p>The rules and terms follow etcd, including its additions to the paper: learners, {@code learnersNext}, and leaving
+ * a joint configuration automatically. The differences from etcd are:
  *
  * <ul>
- *   <li>Beside the configuration there is an {@link dev.ariadne.raft.membership.AddressBook}, folded from the contexts of the same
- *       changes: where each member is, and which disk it has.
- *   <li>A {@link dev.ariadne.raft.membership.Configuration} checks itself when built, so that a stored one is used as it is; etcd
- *       rebuilds it by replaying changes.
- *   <li>A {@link dev.ariadne.raft.membership.Changer} knows nothing of replication: it says which members are new or gone.
- *   <li>Ids are positive {@code long}s; where etcd writes id 0, for a change that was withdrawn, there is no node.
+ *   <li>In addition to the configuration, an {@link dev.ariadne.raft.membership.AddressBook} records the address and
+ *       incarnation of each member. It is built from the contexts of the same membership changes.
+ *   <li>A {@link dev.ariadne.raft.membership.Configuration} validates itself on construction, so a stored configuration
+ *       is used directly. etcd rebuilds it by replaying changes.
+ *   <li>A {@link dev.ariadne.raft.membership.Changer} does not track replication. It only reports which members were
+ *       added or removed.
+ *   <li>IDs are positive {@code long} values. Where etcd uses ID 0 for a cancelled change, the node is null.
  * </ul>
  */
 @NullMarked

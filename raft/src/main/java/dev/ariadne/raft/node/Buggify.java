@@ -1,17 +1,18 @@
 package dev.ariadne.raft.node;
 
 /**
- * A port: points at which a test may let the code do something that is allowed and seldom, so that what follows from it is seen
- * often. The idea is FoundationDB's. In production it is {@link #OFF}, and costs a call that returns false.
+ * A test hook, modelled on FoundationDB's BUGGIFY. At named points, a test can make the code take a legal but rare
+ * path, so that the consequences are exercised often. Production uses {@link #OFF}, which costs one call that returns
+ * false.
  */
 @FunctionalInterface
 public interface Buggify {
     Buggify OFF = point -> false;
 
     /**
-     * Whether to do the seldom thing here and now. Asked on the loop and on the storage worker.
+     * Returns whether to take the rare path now. Called on the node's loop and on the storage worker.
      *
-     * @param point names the place in the code, the same each time
+     * @param point a constant name for the place in the code
      */
     boolean at(String point);
 }

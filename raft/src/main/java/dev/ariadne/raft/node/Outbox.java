@@ -2,7 +2,7 @@ package dev.ariadne.raft.node;
 
 import dev.ariadne.raft.core.Message;
 
-/** A port: where messages for other replicas go. It may lose, delay, repeat and reorder them, and never blocks. */
+/** Sends messages to other nodes. It may lose, delay, duplicate and reorder messages, but must never block. */
 @FunctionalInterface
 public interface Outbox {
     void send(Message message);

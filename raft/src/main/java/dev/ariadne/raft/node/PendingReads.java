@@ -9,27 +9,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads that know what they wait for. */
+/** Reads that have a read index and wait for it to be applied. */
 final class PendingReads {
-    /** Names no read: nobody waits for what is answered. */
+    /** The read ID of a roll call, for which no reader is waiting. */
     static final long NO_READ = -1;
 
-    /** Tells this life of the replica from earlier ones, whose answers may still be on their way. */
+    /** Distinguishes this run of the node from runs before a restart, whose responses may still be in flight. */
     private final long life;
 
-    /** By the index that must be applied first. */
+    /** The read IDs by read index. */
     private final TreeMap<Long, List<Long>> byIndex = new TreeMap<>();
 
     PendingReads(long life) {
         this.life = life;
     }
 
-    /** The name of a read among all reads of all replicas. */
+    /** Returns a context that identifies the read among all reads of all nodes. */
     Bytes context(long read) {
         return Bytes.wrap(new ByteWriter().int64(life).int64(read).toByteArray());
     }
 
-    /** An answer of the leader; one to an earlier life is dropped. */
+    /** Records a read index from the leader. A response to a request from before a restart is dropped. */
     void answered(ReadState answer) {
         ByteReader in = new ByteReader(answer.context().toByteArray());
         try {
@@ -44,7 +44,7 @@ final class PendingReads {
         }
     }
 
-    /** Takes those that wait for nothing after this entry. */
+    /** Removes and returns the reads whose read index is at most {@code applied}. */
     List<Long> take(long applied) {
         List<Long> ready = new ArrayList<>();
         while (!byIndex.isEmpty() && byIndex.firstKey() <= applied) {

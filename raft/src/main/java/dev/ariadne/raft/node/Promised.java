@@ -1,14 +1,14 @@
 package dev.ariadne.raft.node;
 
 /**
- * What the disk of a replica holds for good, as it has told another one. A disk that holds less went back in time, be it that an old copy was
- * put in its place or that its last records were lost.
+ * The durable state that a node has confirmed to another node by voting or by acknowledging entries. If its disk holds
+ * less than this, the disk was rolled back: it was replaced with an old copy, or it lost its last records.
  *
- * <p>Terms never fall, and within a term nothing is replaced that was acknowledged in it; so of two promises the one of the later term comes
- * later, and a disk with a later term has seen all that was promised before.
+ * <p>Terms never decrease, and an entry that was acknowledged in a term is never replaced in that term. Promises are
+ * therefore ordered by term first, and a disk with a later term satisfies all promises of earlier terms.
  *
- * @param term the latest in which it has voted or acknowledged anything
- * @param index of the last entry that it has acknowledged in that term
+ * @param term the latest term in which the node voted or acknowledged an entry
+ * @param index the last index that the node acknowledged in that term
  */
 public record Promised(long term, long index) implements Comparable<Promised> {
     static final Promised NOTHING = new Promised(0, 0);

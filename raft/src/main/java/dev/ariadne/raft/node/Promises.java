@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What others have promised a replica, by the incarnation that each has, or had when it was heard of last. */
+/** Tracks the latest {@link Promised} state of each peer, for the incarnation that was last seen. */
 final class Promises {
     private record Heard(long incarnation, Promised promised) {}
 
@@ -18,7 +18,7 @@ final class Promises {
         this.clusterId = clusterId;
     }
 
-    /** Takes note of what an answer promises, if it promises anything. */
+    /** Records the message if it is a granted vote or an acknowledgement. */
     void hear(Message message, long incarnation) {
         if (message instanceof Message.AppendEntriesResponse answer && answer.accepted()) {
             hear(answer.from(), incarnation, new Promised(answer.term(), answer.index()));
@@ -33,12 +33,15 @@ final class Promises {
         heard.put(from, new Heard(incarnation, all));
     }
 
-    /** Takes over what was noted before a restart. */
+    /** Restores the promises that were saved before a restart. */
     void recall(Map<Identity, Promised> noted) {
         noted.forEach((from, promised) -> hear(from.nodeId(), from.incarnation(), promised));
     }
 
-    /** All that is worth a note: who has no incarnation yet cannot be told from another one of its id. */
+    /**
+     * Returns the promises to save. It omits peers with an unknown incarnation, which could be confused with a
+     * replacement.
+     */
     Map<Identity, Promised> all() {
         Map<Identity, Promised> all = new LinkedHashMap<>();
         heard.forEach((from, known) -> {

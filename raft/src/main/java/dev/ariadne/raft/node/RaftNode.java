@@ -30,16 +30,6 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.SnapshotTransfers.Transfer;
-import dev.ariadne.raft.node.StorageAnswer.ChunkKept;
-import dev.ariadne.raft.node.StorageAnswer.ChunkMissing;
-import dev.ariadne.raft.node.StorageAnswer.ChunkRead;
-import dev.ariadne.raft.node.StorageAnswer.DiskFull;
-import dev.ariadne.raft.node.StorageAnswer.Failed;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotContinues;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotGivenUp;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotReceived;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotSaved;
-import dev.ariadne.raft.node.StorageAnswer.Written;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
 import dev.ariadne.raft.node.StorageJob.DropReceived;
@@ -48,6 +38,16 @@ import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageJob.SaveSnapshot;
 import dev.ariadne.raft.node.StorageJob.TryAgain;
 import dev.ariadne.raft.node.StorageJob.Write;
+import dev.ariadne.raft.node.StorageResult.ChunkKept;
+import dev.ariadne.raft.node.StorageResult.ChunkMissing;
+import dev.ariadne.raft.node.StorageResult.ChunkRead;
+import dev.ariadne.raft.node.StorageResult.DiskFull;
+import dev.ariadne.raft.node.StorageResult.Failed;
+import dev.ariadne.raft.node.StorageResult.SnapshotContinues;
+import dev.ariadne.raft.node.StorageResult.SnapshotGivenUp;
+import dev.ariadne.raft.node.StorageResult.SnapshotReceived;
+import dev.ariadne.raft.node.StorageResult.SnapshotSaved;
+import dev.ariadne.raft.node.StorageResult.Written;
 import dev.ariadne.raft.storage.Disk;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
@@ -65,15 +65,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one replica: the core, its durable log, its snapshots and its state machine, on a loop that its host provides.
+ * Runs one Raft node: the core, the write-ahead log, snapshots and the state machine. The host provides the event loop.
  *
- * <p>Two actors, this one and a {@link StorageWorker}, so that no sync ever delays a message. Every input carries the host's
- * monotonic time, in nanoseconds, and the ticks that are due by then come first: after a pause the node notices that time has
- * passed before it believes what waited for it. After a batch of inputs the host calls {@link #flush}.
+ * <p>Disk I/O runs on a separate {@link StorageWorker}, so a sync never delays a message. Every input carries the
+ * host's monotonic time in nanoseconds, and overdue ticks run before the input. After a pause, the node therefore
+ * notices the elapsed time before it processes queued messages. The host calls {@link #flush} after each batch of
+ * inputs.
  *
- * <p>Once the disk or the state machine has failed the node does nothing any more and {@link #failure} says why; its host should
- * end the process. A disk that is full has not failed: while there is no room the node takes nothing that it would have to write, does
- * not campaign, and tries again once in an election timeout; a leader then asks another replica to take over.
+ * <p>If the disk or the state machine fails, the node stops and {@link #failure} returns the reason. The host should
+ * then end the process. A full disk is not a failure. While the disk is full, the node drops inputs that require a
+ * write, does not campaign, and retries once per election timeout. A leader with a full disk transfers its leadership.
  */
 public final class RaftNode {
     private final RaftNodeConfig config;
@@ -81,7 +82,7 @@ public final class RaftNode {
     private final NodeId id;
     private final RawNode raw;
 
-    /** What the worker has made durable. */
+    /** The entries that the storage worker has made durable. */
     private final MemoryLog log;
 
     private final StateMachine machine;
@@ -92,43 +93,46 @@ public final class RaftNode {
 
     private final Buggify buggify;
 
-    /** Of writes that are durable, in order. Empty between inputs, unless a test holds them back, as other owners of a core may. */
+    /**
+     * The tickets of durable writes, in order. Empty between inputs, unless a test delays them as other applications
+     * may.
+     */
     private final List<Ready.Ticket> tickets = new ArrayList<>();
 
-    /** As of the last applied entry. */
+    /** The address book as of the last applied entry. */
     private AddressBook addresses;
 
-    /** When the next tick is due. */
+    /** The time of the next tick. */
     private long nextTick;
 
-    /** Whether the worker is writing a snapshot of ours. */
+    /** Whether the storage worker is writing a local snapshot. */
     private boolean saving;
 
-    /** Of the entries that were applied after the newest snapshot, and after the one that is being written. */
+    /** The size of the entries applied since the newest snapshot, and since the snapshot that is being written. */
     private long bytesSinceSnapshot;
 
     private long bytesSinceSaving;
 
-    /** Ticks until another snapshot may be begun, after one that found no room. */
+    /** Ticks to wait before the next snapshot, after one was abandoned because the disk was full. */
     private int snapshotPause;
 
-    /** Whether writes wait for room on the disk. */
+    /** Whether writes are waiting for free disk space. */
     private boolean diskFull;
 
-    /** Ticks since the worker last tried to find room. */
+    /** Ticks since the storage worker last retried on a full disk. */
     private int fullTicks;
 
-    /** Whom this replica last asked to lead in its place. */
+    /** The target of this node's last leadership transfer due to a full disk. */
     private @Nullable NodeId successor;
 
     private final Promises promises;
 
-    private final Contradictions contradicting = new Contradictions();
+    private final ConflictingMembers contradicting = new ConflictingMembers();
 
-    /** The term on its disk. */
+    /** The latest term that is durable. */
     private long durableTerm;
 
-    /** What this replica has told all others of its disk, and the ticks since then. */
+    /** The durable state that this node last broadcast, and the ticks since then. */
     private Promised told = Promised.NOTHING;
 
     private int toldTicks;
@@ -140,12 +144,13 @@ public final class RaftNode {
     private @Nullable String failure;
 
     /**
-     * Recovers a replica from its disk, which must have been formatted. From here on the storage worker owns the disk.
+     * Recovers a node from a formatted disk. The storage worker owns the disk from then on.
      *
      * @param now the host's monotonic time, in nanoseconds
-     * @param machine a fresh one; it gets the snapshot here, and the entries after it as they turn out to be committed
-     * @param random for election timeouts and the phase of the ticks
-     * @throws IOException if the disk is not formatted, damaged, or fails
+     * @param machine a new state machine. The constructor restores the snapshot into it. Later entries are applied once
+     *     they are known to be committed.
+     * @param random the source of election timeouts and of the phase of the ticks
+     * @throws IOException if the disk is not formatted or is corrupt, or an I/O error occurs
      */
     public RaftNode(
             RaftNodeConfig config,
@@ -160,7 +165,7 @@ public final class RaftNode {
         this(config, now, disk, workers, outbox, machine, random, events, Buggify.OFF);
     }
 
-    /** As the other, under test. */
+    /** Like the other constructor, with a {@link Buggify} hook for tests. */
     public RaftNode(
             RaftNodeConfig config,
             long now,
@@ -204,7 +209,7 @@ public final class RaftNode {
 
     // ---- inputs
 
-    /** A message from another replica, decoded and checked to be of this cluster. */
+    /** Processes a message from another node. The caller must have checked that it belongs to this cluster. */
     public void receive(long now, Message message) {
         wake(now);
         if (failure != null) {
@@ -236,8 +241,8 @@ public final class RaftNode {
     }
 
     /**
-     * What a message shows of a disk here that went back in time, be it because an old copy was put in its place or because its last
-     * records were lost; null if it is as it should be.
+     * Returns an error message if the message shows that this node's disk was rolled back, because it was replaced with
+     * an old copy or lost its last records. Otherwise returns null.
      */
     private @Nullable String contradiction(Message message) {
         return message instanceof Message.Heartbeat heartbeat
@@ -253,8 +258,9 @@ public final class RaftNode {
     }
 
     /**
-     * Whether this replica leads, and the sender has committed what is not in the log here. Who is wrong it cannot know, and one member
-     * may be of another cluster; so it goes on without that one, and leads no more if that leaves no majority.
+     * Whether this node is the leader and the sender has committed an entry that is missing from the leader's log. The
+     * leader cannot know which log is wrong, and a single member may belong to another cluster. It therefore continues
+     * without that member, and steps down if no majority remains.
      */
     private boolean isContradicted(Message message) {
         if (message instanceof Message.AppendEntriesResponse answer
@@ -266,12 +272,13 @@ public final class RaftNode {
                     raw.term(),
                     answer.from(),
                     "node " + answer.from() + " has committed entry " + answer.index()
-                            + ", and the log of this node, which leads, ends at "
-                            + raw.status().last() + "; nothing is taken from it or sent to it. Its disk is of another"
-                            + " cluster, or disks of voters went back in time. Keep its directory elsewhere, remove node "
+                            + ", but the log of this node, the leader, ends at "
+                            + raw.status().last()
+                            + "; the leader no longer exchanges messages with it. Either its disk belongs to another"
+                            + " cluster, or the disks of voters were rolled back. Move its data directory aside, remove node "
                             + answer.from()
-                            + " from the cluster, add it again, and start it with an empty directory; or,"
-                            + " to have what is on it, begin a new cluster with the directory whose last entry is the"
+                            + " from the cluster, add it again, and start it with an empty directory. Alternatively,"
+                            + " to keep its data, create a new cluster from the directory whose last entry is the"
                             + " highest");
         }
         return isSilencedBy(message.from());
@@ -285,12 +292,15 @@ public final class RaftNode {
         return index > raw.commit() && raw.termAt(index) == 0;
     }
 
-    /** Such messages come again; taking them while neither they nor their answers can be written would fill the memory as well. */
+    /**
+     * Whether handling the message requires a write. Such messages are dropped while the disk is full, because they
+     * would accumulate in memory, and the sender retries them.
+     */
     private static boolean isToBeWritten(Message message) {
         return message instanceof AppendEntries || message instanceof Message.Propose;
     }
 
-    /** The connection to another replica is gone, and with it perhaps what was on its way. */
+    /** Reports that the connection to a peer was closed, so messages in flight may have been lost. */
     public void disconnected(long now, NodeId peer) {
         wake(now);
         if (failure == null) {
@@ -299,14 +309,14 @@ public final class RaftNode {
         }
     }
 
-    /** Proposes data for the log; what is accepted or forwarded may still get lost with its leader. */
+    /** Proposes data for the log. An accepted or forwarded proposal can still be lost if the leader changes. */
     public ProposeResult propose(long now, Bytes data) {
         wake(now);
         ProposeResult refused = refusal();
         return refused != null ? refused : raw.propose(data);
     }
 
-    /** Why nothing can be proposed here now; null if that is for the core to say. */
+    /** Returns the rejection if this node cannot accept proposals now, or null to let the core decide. */
     private @Nullable ProposeResult refusal() {
         if (failure != null) {
             return new ProposeResult.Refused(ProposeResult.Reason.STOPPED, null);
@@ -317,10 +327,11 @@ public final class RaftNode {
     }
 
     /**
-     * Proposes a change of the membership. It takes effect when it is applied, and the next one is admitted only after that. One
-     * that cannot be carried out, or not yet, is accepted as an entry without effect.
+     * Proposes a membership change. It takes effect when it is applied, and the next change is allowed only after that.
+     * A change that is invalid, or not allowed yet, is accepted as a no-op entry.
      *
-     * @param contacts of new members, and new ones of members; a removed member's is forgotten
+     * @param contacts the contacts of new members, and updated contacts of existing members. The contact of a removed
+     *     member is dropped.
      */
     public ProposeResult propose(long now, Transition transition, List<Single> changes, AddressBook contacts) {
         wake(now);
@@ -332,11 +343,12 @@ public final class RaftNode {
     }
 
     /**
-     * Asks for a linearizable read, which needs no entry in the log. {@link StateMachine#readable} says when it may be served, in a
-     * later {@link #flush} or never: whoever asks must not wait longer than for the leader known now.
+     * Requests a linearizable read without appending to the log. A later {@link #flush} calls
+     * {@link StateMachine#readable} when the read may be served. The request can be lost, so the caller should stop
+     * waiting when the leader changes, at the latest.
      *
-     * @param read names it; never the same twice in this object's life
-     * @return false if this replica knows of no leader to ask
+     * @param read the ID of the read, which must be unique for the lifetime of this object
+     * @return false if this node does not know a leader
      */
     public boolean read(long now, long read) {
         wake(now);
@@ -347,7 +359,7 @@ public final class RaftNode {
         return true;
     }
 
-    /** As {@link #read}, but a lease will do, if replicas keep leases and this one leads under one; otherwise there is no difference. */
+    /** Like {@link #read}, but uses the lease if leases are enabled and this node is the leader with a valid lease. */
     public boolean readUnderLease(long now, long read) {
         wake(now);
         if (failure != null || raw.leader() == null) {
@@ -358,21 +370,28 @@ public final class RaftNode {
     }
 
     /**
-     * Asks all members whether they are there, if this replica leads. Answers may get lost, so whoever waits for somebody calls again.
+     * Starts a roll call, which checks which members are reachable from the leader. Responses can be lost, so a caller
+     * that waits for a member should repeat the call.
      *
-     * @return names the call in {@link #present}; zero if this replica does not lead
+     * @return the ID of the roll call for {@link #present}, or zero if this node is not the leader
      */
     public long callRoll(long now) {
         wake(now);
         return failure == null ? raw.callRoll(reads.context(PendingReads.NO_READ)) : 0;
     }
 
-    /** Who has answered this call or a later one, the leader itself included; nobody if this replica does not lead. */
+    /**
+     * Returns the members that responded to this roll call or a later one, including the leader. The list is empty if
+     * this node is not the leader.
+     */
     public List<NodeId> present(long call) {
         return raw.present(call);
     }
 
-    /** Believes no longer in the leader it knows, because the caller knows better; a candidate need not wait for this replica then. */
+    /**
+     * Makes this node forget its leader, for a caller that knows that the leader is gone. The node can then vote
+     * without waiting for the election timeout.
+     */
     public void forgetLeader(long now) {
         wake(now);
         if (failure == null) {
@@ -380,7 +399,9 @@ public final class RaftNode {
         }
     }
 
-    /** Asks the leader, which may be this replica, to hand over to another voter. Whether it comes to that, time will tell. */
+    /**
+     * Asks the leader, which may be this node, to transfer leadership to another voter. The transfer may fail silently.
+     */
     public void transferLeadership(long now, NodeId to) {
         wake(now);
         if (failure == null) {
@@ -389,8 +410,8 @@ public final class RaftNode {
     }
 
     /**
-     * Runs the ticks that are due. After a long pause only as many as make an election are run: more would not tell the node
-     * anything, and every further campaign would disturb the others.
+     * Runs the ticks that are due. After a long pause, it runs at most one election timeout's worth. More ticks would
+     * give the node no new information, and each additional campaign would disrupt the cluster.
      */
     public void wake(long now) {
         for (int ticks = 0; failure == null && nextTick <= now; nextTick += config.tickNanos()) {
@@ -400,7 +421,7 @@ public final class RaftNode {
         }
     }
 
-    /** When {@link #wake} has something to do again. */
+    /** Returns the time at which {@link #wake} should be called next. */
     public long nextWake() {
         return nextTick;
     }
@@ -426,8 +447,9 @@ public final class RaftNode {
     }
 
     /**
-     * Asks the voter that has most of the log to lead, or another one than last time: a leader that cannot write still commits what
-     * others have written, but cannot apply it nor answer anybody.
+     * Transfers leadership to the most up-to-date voter, preferring a different one than in the last attempt. A leader
+     * with a full disk can still commit entries that the followers have written, but cannot apply them or respond to
+     * clients.
      */
     private void handOver() {
         if (raw.role() != Role.LEADER) {
@@ -448,10 +470,10 @@ public final class RaftNode {
 
     // ---- outputs
 
-    /** Hands out the work that the inputs have made: messages, storage jobs, committed entries. */
+    /** Processes the output of the core: sends messages, submits storage jobs and applies committed entries. */
     public void flush() {
         if (buggify.at("raft.hold-flush")) {
-            return; // the next input or tick brings another
+            return; // the next input or tick causes another flush
         }
         while (failure == null && raw.hasReady()) {
             Ready ready = raw.ready();
@@ -487,7 +509,7 @@ public final class RaftNode {
             raw.applied(entries);
         }
         boolean changes = entries.stream().anyMatch(entry -> entry.change() != null);
-        // a voter that campaigns before its time may break a lease
+        // Only with SAFE reads, because a voter that campaigns early could violate a lease.
         if (failure == null
                 && changes
                 && config.readOption() == ReadOption.SAFE
@@ -532,14 +554,14 @@ public final class RaftNode {
         }
     }
 
-    /** From now on these are the members, of whom this replica may be one, or stand in for one. */
+    /** Switches to a new address book, in which this node's ID may belong to this node or to another incarnation. */
     private void meet(AddressBook members) {
         contradicting.forget(id -> incarnation(addresses, id) != incarnation(members, id));
         addresses = members;
         decideOnCampaigns();
     }
 
-    /** Whether it may campaign: as the member of its id, and with a disk that its vote can be written to. */
+    /** Allows campaigns only if this node is the member with its ID and has disk space to persist its vote. */
     private void decideOnCampaigns() {
         raw.setItself(!isStranger(identity) && !diskFull);
     }
@@ -557,35 +579,35 @@ public final class RaftNode {
         storage.accept(new SaveSnapshot(new Snapshot(last, raw.configuration(), addresses), pieces));
     }
 
-    // ---- answers of the storage worker
+    // ---- results from the storage worker
 
-    private void onStorage(StorageAnswer answer) {
+    private void onStorage(StorageResult result) {
         if (failure != null) {
             return;
         }
-        if (answer instanceof Written written) {
+        if (result instanceof Written written) {
             onWritten(written);
-        } else if (answer instanceof SnapshotContinues) {
+        } else if (result instanceof SnapshotContinues) {
             storage.accept(new ContinueSnapshot());
-        } else if (answer instanceof SnapshotSaved saved) {
+        } else if (result instanceof SnapshotSaved saved) {
             onSnapshotSaved(saved.snapshot());
-        } else if (answer instanceof SnapshotGivenUp) {
+        } else if (result instanceof SnapshotGivenUp) {
             saving = false;
             snapshotPause = config.electionTicks();
-        } else if (answer instanceof DiskFull) {
+        } else if (result instanceof DiskFull) {
             setDiskFull(true);
-        } else if (answer instanceof ChunkRead chunk) {
+        } else if (result instanceof ChunkRead chunk) {
             onChunkRead(chunk);
-        } else if (answer instanceof ChunkMissing missing) {
+        } else if (result instanceof ChunkMissing missing) {
             onChunkMissing(missing);
-        } else if (answer instanceof ChunkKept kept) {
+        } else if (result instanceof ChunkKept kept) {
             respond(kept.chunk(), kept.received());
-        } else if (answer instanceof SnapshotReceived received) {
+        } else if (result instanceof SnapshotReceived received) {
             onSnapshotReceived(received.lastChunk());
-        } else if (answer instanceof Failed failed) {
+        } else if (result instanceof Failed failed) {
             fail(failed.reason());
         } else {
-            throw new AssertionError(answer);
+            throw new AssertionError(result);
         }
     }
 
@@ -644,7 +666,7 @@ public final class RaftNode {
         }
     }
 
-    // ---- snapshots on their way to a follower
+    // ---- sending snapshots
 
     private void dropStaleTransfers() {
         transfers.keepOnly(raw.role() == Role.LEADER ? raw.term() : 0);
@@ -686,14 +708,16 @@ public final class RaftNode {
         raw.reportSnapshot(to, false);
     }
 
-    // ---- snapshots on their way from the leader
+    // ---- receiving snapshots
 
     private void onChunk(SnapshotChunk chunk) {
         if (chunk.term() != raw.term() || raw.isRestoring() || diskFull) {
-            return; // of the past, or a leader that a heartbeat will introduce first; or there is no room
+            // The chunk is from an old term, or from a new leader whose heartbeat has not arrived yet, or it cannot be
+            // stored now.
+            return;
         }
         if (chunk.snapshot().index() <= raw.commit()) {
-            respond(chunk, chunk.size()); // no need of the rest
+            respond(chunk, chunk.size()); // the remaining chunks are not needed
             raw.step(install(chunk));
         } else {
             storage.accept(new KeepChunk(chunk));
@@ -726,32 +750,35 @@ public final class RaftNode {
         failure = reason;
     }
 
-    /** Why this node has stopped for good; null while it runs. */
+    /** Returns the reason why this node has stopped permanently, or null while it is running. */
     public @Nullable String failure() {
         return failure;
     }
 
-    /** Whether there is no room on its disk for what is to be written. */
+    /** Whether writes are waiting for free disk space. */
     public boolean isDiskFull() {
         return diskFull;
     }
 
-    /** The last entry of its newest snapshot; zero if there is none. */
+    /** Returns the last index of the newest snapshot, or zero if there is no snapshot. */
     public long snapshotIndex() {
         return log.snapshot().index();
     }
 
-    /** Messages so far of a term that is over; their senders were told so at most. */
+    /** Returns the number of messages received with an old term. At most, such a message causes a rejection. */
     public long staleMessages() {
         return staleMessages;
     }
 
-    /** Messages so far that were dropped, being for another replica, or answers of one that is no member. */
+    /**
+     * Returns the number of messages dropped because they were addressed to another node, or came from a non-member as
+     * a response, or came from a member that contradicts the log.
+     */
     public long foreignMessages() {
         return foreignMessages;
     }
 
-    /** Messages so far that were dropped for want of room on the disk. */
+    /** Returns the number of messages dropped because the disk was full. */
     public long unwritableMessages() {
         return unwritableMessages;
     }
@@ -772,47 +799,52 @@ public final class RaftNode {
         return raw.term();
     }
 
-    /** Whom this replica believes to lead. */
+    /** Returns the leader as known to this node, or null. */
     public @Nullable NodeId leader() {
         return raw.leader();
     }
 
-    /** Where it stands, for operators and oracles. */
+    /** Returns the current state, for operators and test oracles. */
     public Status status() {
         return raw.status();
     }
 
-    /** Who takes part, as of the last applied entry, or as of the snapshot that is being installed. */
+    /** Returns the configuration as of the last applied entry, or of the snapshot that is being installed. */
     public Configuration configuration() {
         return raw.configuration();
     }
 
-    /** Whether this replica leads and would make nothing of a change of the membership, because another one may be under way. */
+    /** Whether this node is the leader and would ignore a membership change because another may be in progress. */
     public boolean isChanging() {
         return raw.isChanging();
     }
 
-    /** Ticks after which a leader that nobody hears is replaced. */
+    /** Returns the election timeout in ticks. */
     public int electionTicks() {
         return config.electionTicks();
     }
 
-    /** How to reach the members, as of the last applied entry. */
+    /** Returns the contacts of the members, as of the last applied entry. */
     public AddressBook addresses() {
         return addresses;
     }
 
     /**
-     * Whether a message of this sender may be handed to {@link #receive}; whoever delivers messages asks. A machine under the id of a
-     * member that is not the one in the address book is a stranger: it may have been put in the member's place, and the entries that
-     * say so not be here yet, or it may have lost all that the member promised. So what it asks is answered, as of anybody, but its
-     * answers are not believed.
+     * Whether a message from this sender may be passed to {@link #receive}. The code that delivers messages must check
+     * this.
+     *
+     * <p>A sender may have the ID of a member but a different incarnation than the address book. It may have replaced
+     * the member in entries that this node has not received yet, or it may have lost the member's votes and log. Its
+     * requests are therefore handled like those of any node, but its responses are ignored.
      */
     public boolean mayReceive(Identity sender, Message message) {
         return sender.clusterId() == identity.clusterId() && (!message.isResponse() || !isStranger(sender));
     }
 
-    /** Whether a message may be sent to this receiver: a stranger gets answers, and nothing that was meant for the member. */
+    /**
+     * Whether a message may be sent to this receiver. A node with a member's ID but a different incarnation receives
+     * only responses, and no messages that were meant for the member.
+     */
     public boolean maySend(Identity receiver, Message message) {
         return receiver.clusterId() == identity.clusterId() && (message.isResponse() || !isStranger(receiver));
     }
@@ -827,36 +859,41 @@ public final class RaftNode {
         return contact == null ? 0 : contact.incarnation();
     }
 
-    /** What another replica has promised this one, as far as is remembered here. */
+    /** Returns the latest vote or acknowledgement that this node remembers from another node. */
     public Promised promisedBy(Identity other) {
         return promises.by(other);
     }
 
-    /** Members that this replica, which leads, has nothing to do with, since they contradict its log; with a line for operators. */
+    /**
+     * Returns the members that this leader ignores because they contradict its log, each with a message for operators.
+     */
     public Map<NodeId, String> contradicting() {
         return raw.role() == Role.LEADER ? contradicting.of(raw.term()) : new TreeMap<>();
     }
 
-    /** What others have promised this replica, for a note that outlives it. */
+    /**
+     * Returns the latest votes and acknowledgements of the other nodes, so that the host can save them across restarts.
+     */
     public Map<Identity, Promised> promises() {
         return promises.all();
     }
 
-    /** Takes over such a note of an earlier life. */
+    /** Restores the result of {@link #promises} that was saved before a restart. */
     public void recall(Map<Identity, Promised> noted) {
         promises.recall(noted);
     }
 
     /**
-     * Tells the others what is on the disk here for good, if that is news or was told an election timeout ago; for hosts that ask what was
-     * promised before they start a replica, at every tick. Otherwise only leaders hear of followers, and nobody of a leader, so that an old copy
-     * of a disk goes unnoticed more often.
+     * Reports this node's durable state to the members other than the leader, if the state has changed or was last
+     * reported an election timeout ago. Hosts that check a node's earlier promises before starting it should call this
+     * on every tick. Otherwise, only leaders learn the state of followers and no node learns the leader's, so a
+     * rolled-back disk is detected less often.
      */
     public void promise() {
         Promised now = new Promised(durableTerm, durableCommit());
-        boolean isOverwritten = log.termAt(now.index()) != raw.termAt(now.index()); // by a write that is under way
+        boolean isOverwritten = log.termAt(now.index()) != raw.termAt(now.index()); // by a write in progress
         boolean isTold = now.equals(told) && ++toldTicks < config.electionTicks();
-        // To a leader that this replica does not hear any more it would seem to follow it.
+        // Without a known leader, stay silent: the previous leader would mistake the report for a follower's response.
         if (failure != null || raw.leader() == null || isOverwritten || isTold) {
             return;
         }
@@ -869,27 +906,27 @@ public final class RaftNode {
         }
     }
 
-    /** Whether the disk of this replica, which has just been recovered, holds what it has promised. */
+    /** Whether the disk of this node, which has just been recovered, still holds the promised state. */
     public boolean keeps(Promised promised) {
         return new Promised(raw.term(), log.lastIndex()).compareTo(promised) >= 0;
     }
 
-    /** The last committed entry that is on its disk. */
+    /** Returns the highest committed index that is durable on this node. */
     public long durableCommit() {
         return Math.min(raw.commit(), log.lastIndex());
     }
 
-    /** The last entry its state machine has applied. */
+    /** Returns the index of the last entry that the state machine has applied. */
     public long applied() {
         return raw.applied();
     }
 
-    /** The term of an entry it holds, or of the one before its first; zero for any other. */
+    /** Returns the term of an entry in the log or of the entry just before the log, or zero for any other index. */
     public long termAt(long index) {
         return raw.termAt(index);
     }
 
-    /** Entries of the log from {@code from} on and before {@code to}, for oracles. */
+    /** Returns the entries in {@code [from, to)}, for test oracles. */
     public List<Entry> entries(long from, long to) {
         return raw.entries(from, to);
     }

@@ -9,17 +9,17 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.WalOptions;
 
 /**
- * How a {@link RaftNode} behaves; who it is stands on its disk.
+ * The configuration of a {@link RaftNode}. The node's identity is stored on its disk.
  *
- * @param tickNanos length of a tick
- * @param electionTicks as in {@link RaftConfig}, like the next six
- * @param limits as in {@link RaftConfig}
- * @param snapshotEveryEntries applied entries between two snapshots
- * @param snapshotEveryBytes of applied entries between two snapshots, if that comes first: what a log costs does not depend on how
- *     large its entries are. {@code Long.MAX_VALUE} for snapshots by entries alone
- * @param catchUpEntries kept in the log behind a snapshot, so that a follower slightly behind needs none; but no more than half of
- *     {@code snapshotEveryBytes}
- * @param chunkBytes of a snapshot file in one message
+ * @param tickNanos the length of a tick
+ * @param electionTicks see {@link RaftConfig}, which also describes the next six parameters
+ * @param limits see {@link RaftConfig}
+ * @param snapshotEveryEntries the number of applied entries after which the node takes a snapshot
+ * @param snapshotEveryBytes the size of applied entries after which the node takes a snapshot, if that is reached
+ *     first. It bounds the log regardless of the entry size. Use {@code Long.MAX_VALUE} to count only entries.
+ * @param catchUpEntries the number of entries kept in the log after a snapshot has covered them, so that a slightly
+ *     lagging follower does not need the snapshot. Their size is limited to half of {@code snapshotEveryBytes}.
+ * @param chunkBytes the number of bytes of a snapshot file per message
  */
 public record RaftNodeConfig(
         long tickNanos,
@@ -37,8 +37,9 @@ public record RaftNodeConfig(
         int chunkBytes,
         WalOptions wal) {
     /**
-     * Ticks of 100 ms, elections after 1 to 2 s, PreVote and CheckQuorum, leases for who asks and clocks that differ by a tenth, 64 MiB on
-     * the way to each follower and as much uncommitted, a snapshot every 10,000 entries or 64 MiB.
+     * The defaults: 100 ms ticks, an election timeout of 1 to 2 s, PreVote, CheckQuorum, lease reads on request with
+     * 10% clock drift, 64 MiB in flight per follower, 64 MiB uncommitted, and a snapshot every 10,000 entries or 64
+     * MiB.
      */
     public static final RaftNodeConfig DEFAULT = new RaftNodeConfig(
             100_000_000L,
@@ -48,7 +49,7 @@ public record RaftNodeConfig(
             true,
             ReadOption.LEASE_IF_ASKED,
             1,
-            false, // whoever proposes wants to hear what became of it
+            false, // no forwarding, because a proposer needs to learn the outcome
             new Limits(1 << 20, 256, 64 << 20, 1 << 20, 64 << 20),
             10_000,
             64 << 20,
@@ -57,11 +58,12 @@ public record RaftNodeConfig(
             WalOptions.DEFAULT);
 
     public RaftNodeConfig {
-        checkArgument(tickNanos > 0, "tickNanos %s is not positive", tickNanos);
-        checkArgument(snapshotEveryEntries > 0, "snapshotEveryEntries %s is not positive", snapshotEveryEntries);
-        checkArgument(snapshotEveryBytes > 0, "snapshotEveryBytes %s is not positive", snapshotEveryBytes);
-        checkArgument(catchUpEntries >= 0, "catchUpEntries %s is negative", catchUpEntries);
-        checkArgument(chunkBytes > 0, "chunkBytes %s is not positive", chunkBytes);
+        checkArgument(tickNanos > 0, "tickNanos is %s, but must be positive", tickNanos);
+        checkArgument(
+                snapshotEveryEntries > 0, "snapshotEveryEntries is %s, but must be positive", snapshotEveryEntries);
+        checkArgument(snapshotEveryBytes > 0, "snapshotEveryBytes is %s, but must be positive", snapshotEveryBytes);
+        checkArgument(catchUpEntries >= 0, "catchUpEntries is %s, but must not be negative", catchUpEntries);
+        checkArgument(chunkBytes > 0, "chunkBytes is %s, but must be positive", chunkBytes);
     }
 
     public RaftNodeConfig withTickNanos(long nanos) {
@@ -82,7 +84,10 @@ public record RaftNodeConfig(
                 wal);
     }
 
-    /** With a snapshot every so many entries or bytes, whatever comes first, and so many entries kept behind it. */
+    /**
+     * Returns a copy with the given {@code snapshotEveryEntries}, {@code snapshotEveryBytes} and
+     * {@code catchUpEntries}.
+     */
     public RaftNodeConfig withSnapshots(long everyEntries, long everyBytes, long catchUp) {
         return new RaftNodeConfig(
                 tickNanos,

@@ -9,18 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshots on their way from this leader to its followers: one chunk at a time each, repeated while nobody answers. */
+/**
+ * Tracks the leader's outgoing snapshot transfers. Each has one chunk in flight, which is resent until it is
+ * acknowledged.
+ */
 final class SnapshotTransfers {
-    /** Chunks repeated without an answer before a transfer is given up. */
+    /** The number of times that a chunk is resent without a response before the transfer is abandoned. */
     private static final int REPEATS_MAX = 5;
 
     /**
-     * One follower's transfer.
+     * The transfer to one follower.
      *
-     * @param term in which this replica led when it began
-     * @param offset where the chunk on its way begins
-     * @param silentTicks since that chunk was read
-     * @param repeats of that chunk
+     * @param term the leader's term when the transfer started
+     * @param offset the offset of the chunk in flight
+     * @param silentTicks the ticks since that chunk was read
+     * @param repeats the number of times that chunk was resent
      */
     record Transfer(long term, Snapshot snapshot, long offset, int silentTicks, int repeats) {}
 
@@ -35,7 +38,7 @@ final class SnapshotTransfers {
         transfers.put(to, new Transfer(term, snapshot, 0, 0, 0));
     }
 
-    /** The transfer to a follower, if it is of this snapshot. */
+    /** Returns the transfer of this snapshot to the follower, or null. */
     @Nullable
     Transfer find(NodeId to, EntryId last) {
         Transfer transfer = transfers.get(to);
@@ -47,7 +50,7 @@ final class SnapshotTransfers {
                 to, (id, transfer) -> new Transfer(transfer.term(), transfer.snapshot(), offset, 0, 0));
     }
 
-    /** The chunk on its way may be lost: it is due again with the next tick. */
+    /** Resends the chunk in flight on the next tick, because it may have been lost. */
     void hurry(NodeId to) {
         transfers.computeIfPresent(
                 to, (id, t) -> new Transfer(t.term(), t.snapshot(), t.offset(), patienceTicks - 1, t.repeats()));
@@ -57,12 +60,14 @@ final class SnapshotTransfers {
         transfers.remove(to);
     }
 
-    /** Drops what another leadership began: a chunk sent now would speak for a leader that this replica may not be. */
+    /**
+     * Drops the transfers from other terms. Sending their chunks would claim a leadership that this node may have lost.
+     */
     void keepOnly(long term) {
         transfers.values().removeIf(transfer -> transfer.term() != term);
     }
 
-    /** Counts a tick. Returns the followers whose chunk is due again. */
+    /** Advances by one tick, and returns the followers whose chunk must be resent. */
     List<NodeId> tick() {
         List<NodeId> due = new ArrayList<>();
         transfers.replaceAll((to, t) -> {
@@ -83,7 +88,7 @@ final class SnapshotTransfers {
         return transfer;
     }
 
-    /** Whether a transfer has been repeated in vain too often. */
+    /** Whether the transfer has exceeded the retry limit. */
     static boolean isHopeless(Transfer transfer) {
         return transfer.repeats() > REPEATS_MAX;
     }

@@ -5,30 +5,31 @@ import dev.ariadne.raft.log.Entry;
 import java.util.Iterator;
 
 /**
- * What the log is for: a deterministic machine that every replica runs over the same entries. What it throws stops the node,
- * since its state is unknown from then on.
+ * The replicated state machine. It must be deterministic, and every node applies the same entries to it in the same
+ * order. An exception from it stops the node, because its state is then unknown.
  */
 public interface StateMachine {
-    /** Applies the next committed entry. Entries without data are the leaders' own and change nothing. */
+    /** Applies the next committed entry. Entries without data are internal to Raft and must not change the state. */
     void apply(Entry entry);
 
     /**
-     * A frozen view of the state after the last applied entry, read later on another thread while this machine goes on. Equal
-     * states give equal bytes. A piece should not exceed 64 KiB by much.
+     * Returns an immutable view of the state after the last applied entry. Another thread reads the view while this
+     * state machine continues to apply entries. Equal states must produce equal bytes. A piece should not be much
+     * larger than 64 KiB.
      */
     Iterable<Bytes> snapshot();
 
     /**
-     * Replaces the whole state.
+     * Replaces the whole state with a snapshot.
      *
-     * @param lastIndex the last entry that the state includes
-     * @param pieces as {@link #snapshot} gave them
+     * @param lastIndex the index of the last entry that the snapshot includes
+     * @param pieces the pieces that {@link #snapshot} returned
      */
     void restore(long lastIndex, Iterator<Bytes> pieces);
 
     /**
-     * A read asked for by {@link RaftNode#read} may be served now: all is applied that anybody could know to be committed when it
-     * was asked for.
+     * Called when a read requested with {@link RaftNode#read} may be served. Every entry that was known to be committed
+     * at the time of the request has been applied.
      */
     default void readable(long read) {}
 }

@@ -12,9 +12,9 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the loop asks of the storage worker. */
+/** A request from the loop to the storage worker. */
 sealed interface StorageJob {
-    /** Make the storage part of a {@link Ready} durable. */
+    /** Makes the storage part of a {@link Ready} durable. */
     record Write(
             @Nullable HardState hardState,
             List<Entry> entries,
@@ -27,24 +27,24 @@ sealed interface StorageJob {
         }
     }
 
-    /** Begin a snapshot file of a frozen state. */
+    /** Starts writing a snapshot file from an immutable view of the state. */
     record SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces) implements StorageJob {}
 
-    /** Write the next slice of the snapshot begun. */
+    /** Writes the next slice of the current snapshot. */
     record ContinueSnapshot() implements StorageJob {}
 
-    /** Forget log entries up to this index. */
+    /** Discards the log entries up to this index. */
     record Compact(long index) implements StorageJob {}
 
-    /** Read a piece of a snapshot file for a follower. */
+    /** Reads a chunk of a snapshot file for a follower. */
     record ReadChunk(NodeId to, Snapshot snapshot, long offset) implements StorageJob {}
 
-    /** Keep a piece of a snapshot file from the leader. */
+    /** Stores a chunk of a snapshot file from the leader. */
     record KeepChunk(SnapshotChunk chunk) implements StorageJob {}
 
-    /** Nobody wants a received snapshot any more. */
+    /** Deletes a received snapshot that is no longer needed. */
     record DropReceived(EntryId last) implements StorageJob {}
 
-    /** There may be room by now for the writes that wait for it. */
+    /** Retries the writes that are waiting for free space. */
     record TryAgain() implements StorageJob {}
 }

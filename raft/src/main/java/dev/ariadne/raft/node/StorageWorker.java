@@ -8,16 +8,6 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
-import dev.ariadne.raft.node.StorageAnswer.ChunkKept;
-import dev.ariadne.raft.node.StorageAnswer.ChunkMissing;
-import dev.ariadne.raft.node.StorageAnswer.ChunkRead;
-import dev.ariadne.raft.node.StorageAnswer.DiskFull;
-import dev.ariadne.raft.node.StorageAnswer.Failed;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotContinues;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotGivenUp;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotReceived;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotSaved;
-import dev.ariadne.raft.node.StorageAnswer.Written;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
 import dev.ariadne.raft.node.StorageJob.DropReceived;
@@ -26,6 +16,16 @@ import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageJob.SaveSnapshot;
 import dev.ariadne.raft.node.StorageJob.TryAgain;
 import dev.ariadne.raft.node.StorageJob.Write;
+import dev.ariadne.raft.node.StorageResult.ChunkKept;
+import dev.ariadne.raft.node.StorageResult.ChunkMissing;
+import dev.ariadne.raft.node.StorageResult.ChunkRead;
+import dev.ariadne.raft.node.StorageResult.DiskFull;
+import dev.ariadne.raft.node.StorageResult.Failed;
+import dev.ariadne.raft.node.StorageResult.SnapshotContinues;
+import dev.ariadne.raft.node.StorageResult.SnapshotGivenUp;
+import dev.ariadne.raft.node.StorageResult.SnapshotReceived;
+import dev.ariadne.raft.node.StorageResult.SnapshotSaved;
+import dev.ariadne.raft.node.StorageResult.Written;
 import dev.ariadne.raft.storage.CorruptException;
 import dev.ariadne.raft.storage.Disk;
 import dev.ariadne.raft.storage.DiskFullException;
@@ -46,14 +46,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actor that owns the disk of a running replica. Jobs that queued up while it was busy are one batch, and neighbouring writes
- * in it become one append with one sync: group commit needs no timer.
+ * The actor that owns the disk of a running node. Jobs that queue up while it is busy form one batch, and adjacent
+ * writes in a batch become one append with one sync. Group commit therefore needs no timer.
  *
- * <p>Where there is no room for a write, it waits, and in their order all jobs behind it, but for those that need no room and may
- * make some. Snapshots do not wait: one that finds no room is given up.
+ * <p>If the disk is full, the write waits, and later jobs wait behind it in order. Jobs that need no space and may free
+ * some still run. A snapshot does not wait for space, and is abandoned instead.
  */
 final class StorageWorker {
-    /** Pieces of a snapshot written before the log gets its turn again. */
+    /** The number of snapshot pieces that are written before log writes get another turn. */
     private static final int SLICE_PIECES = 16;
 
     private final Disk disk;
@@ -62,19 +62,21 @@ final class StorageWorker {
     private final Wal wal;
     private final Buggify buggify;
 
-    /** The snapshot being written, and what is left of it. */
+    /** The snapshot being written, its writer, and its remaining pieces. */
     private @Nullable SaveSnapshot saving;
 
     private @Nullable SnapshotWriter writer;
     private @Nullable Iterator<Bytes> remaining;
 
-    /** Snapshots arriving from a leader; complete ones wait for their installation or for being dropped. */
+    /** Snapshots from a leader. A complete snapshot stays here until it is installed or dropped. */
     private final Map<EntryId, SnapshotReceiver> receivers = new TreeMap<>();
 
-    /** Jobs not done yet, in order. Invariant: empty between batches, unless the first is a write for which there is no room. */
+    /**
+     * Pending jobs, in order. Invariant: empty between batches, unless the first job is a write that waits for space.
+     */
     private final Deque<StorageJob> queue = new ArrayDeque<>();
 
-    /** The snapshot that is on its way to a follower, or was: open, so that it is verified once for all of its chunks. */
+    /** The snapshot last sent to a follower. It stays open so that it is verified once for all of its chunks. */
     private @Nullable SnapshotFile sending;
 
     private boolean failed;
@@ -87,7 +89,7 @@ final class StorageWorker {
         this.buggify = buggify;
     }
 
-    void work(List<StorageJob> jobs, Consumer<StorageAnswer> answer) {
+    void work(List<StorageJob> jobs, Consumer<StorageResult> results) {
         if (failed) {
             return;
         }
@@ -95,41 +97,41 @@ final class StorageWorker {
             boolean isStuck = !queue.isEmpty();
             for (StorageJob job : jobs) {
                 if (isStuck && (job instanceof Compact || job instanceof ReadChunk)) {
-                    handle(job, answer);
+                    handle(job, results);
                 } else if (!(job instanceof TryAgain)) {
                     queue.add(job);
                 }
             }
             if (!isStuck || jobs.contains(new TryAgain())) {
-                workOff(answer);
+                workOff(results);
             }
         } catch (IOException | UncheckedIOException e) {
             failed = true;
-            answer.accept(new Failed("storage of " + disk + ": " + e.getMessage()));
+            results.accept(new Failed("storage of " + disk + ": " + e.getMessage()));
         }
     }
 
-    private void workOff(Consumer<StorageAnswer> answer) throws IOException {
+    private void workOff(Consumer<StorageResult> results) throws IOException {
         while (!queue.isEmpty()) {
             try {
                 List<Write> group = firstWrites();
                 if (group.isEmpty()) {
-                    handle(queue.element(), answer);
+                    handle(queue.element(), results);
                     queue.remove();
                 } else {
-                    commit(group, answer);
+                    commit(group, results);
                 }
             } catch (DiskFullException e) {
-                if (!makeRoom(answer)) {
-                    answer.accept(new DiskFull());
+                if (!makeRoom(results)) {
+                    results.accept(new DiskFull());
                     return;
                 }
             }
         }
     }
 
-    /** Gives up what the log can do without; returns whether there was anything. */
-    private boolean makeRoom(Consumer<StorageAnswer> answer) throws IOException {
+    /** Frees space by deleting old and incomplete snapshots. Returns whether anything was deleted. */
+    private boolean makeRoom(Consumer<StorageResult> results) throws IOException {
         List<SnapshotReceiver> incomplete =
                 receivers.values().stream().filter(r -> !r.isComplete()).toList();
         boolean wasSaving = saving != null;
@@ -137,7 +139,7 @@ final class StorageWorker {
             drop(receiver.snapshot().last());
         }
         if (wasSaving) {
-            giveUpSaving(answer);
+            giveUpSaving(results);
         }
         closeSending();
         return SnapshotFile.purgeToNewest(disk) || wasSaving || !incomplete.isEmpty();
@@ -157,19 +159,19 @@ final class StorageWorker {
         return group;
     }
 
-    private void handle(StorageJob job, Consumer<StorageAnswer> answer) throws IOException {
+    private void handle(StorageJob job, Consumer<StorageResult> results) throws IOException {
         if (job instanceof Write write) {
-            install(write, answer);
+            install(write, results);
         } else if (job instanceof SaveSnapshot save) {
-            begin(save, answer);
+            begin(save, results);
         } else if (job instanceof ContinueSnapshot) {
-            writeSlice(answer);
+            writeSlice(results);
         } else if (job instanceof Compact compact) {
-            wal.compact(Math.min(compact.index(), wal.state().commit())); // a commit index may still wait for room
+            wal.compact(Math.min(compact.index(), wal.state().commit())); // the commit index may not be written yet
         } else if (job instanceof ReadChunk read) {
-            read(read, answer);
+            read(read, results);
         } else if (job instanceof KeepChunk keep) {
-            keep(keep.chunk(), answer);
+            keep(keep.chunk(), results);
         } else if (job instanceof DropReceived drop) {
             drop(drop.last());
         } else {
@@ -177,8 +179,8 @@ final class StorageWorker {
         }
     }
 
-    /** One append for all of them, then their answers. */
-    private void commit(List<Write> group, Consumer<StorageAnswer> answer) throws IOException {
+    /** Writes the whole group with one append, and then reports each write. */
+    private void commit(List<Write> group, Consumer<StorageResult> results) throws IOException {
         HardState hardState = null;
         List<Entry> entries = new ArrayList<>();
         for (Write write : group) {
@@ -188,11 +190,11 @@ final class StorageWorker {
         wal.append(hardState, entries);
         for (Write write : group) {
             queue.remove();
-            answer.accept(new Written(write, List.of()));
+            results.accept(new Written(write, List.of()));
         }
     }
 
-    /** Appends entries as the log does: from the first of them on, what was there is replaced. */
+    /** Appends entries as the log does: existing entries from the first new index on are replaced. */
     private static void replaceFrom(List<Entry> entries, List<Entry> added) {
         if (!added.isEmpty() && !entries.isEmpty()) {
             long kept = Math.max(0, added.get(0).index() - entries.get(0).index());
@@ -202,10 +204,10 @@ final class StorageWorker {
     }
 
     /**
-     * Term and vote first, then the snapshot, then the log that goes on after it: recovery makes sense of every prefix of this, and
-     * for want of room it is done once more.
+     * Installs a snapshot. It writes the term and vote first, then the snapshot, then the entries after it. Recovery
+     * can handle a crash after any of these steps, and the sequence can be repeated if the disk was full.
      */
-    private void install(Write write, Consumer<StorageAnswer> answer) throws IOException {
+    private void install(Write write, Consumer<StorageResult> results) throws IOException {
         Snapshot snapshot = write.install();
         verify(snapshot != null, "nothing to install");
         HardState hardState = write.hardState();
@@ -230,19 +232,19 @@ final class StorageWorker {
         try (SnapshotFile file = SnapshotFile.open(disk, clusterId, snapshot.last())) {
             file.pieces().forEachRemaining(pieces::add);
         }
-        answer.accept(new Written(write, pieces));
+        results.accept(new Written(write, pieces));
     }
 
-    private void begin(SaveSnapshot save, Consumer<StorageAnswer> answer) throws IOException {
+    private void begin(SaveSnapshot save, Consumer<StorageResult> results) throws IOException {
         verify(saving == null, "one snapshot at a time");
         saving = save;
         remaining = save.pieces().iterator();
-        writeSlice(answer);
+        writeSlice(results);
     }
 
-    private void writeSlice(Consumer<StorageAnswer> answer) throws IOException {
+    private void writeSlice(Consumer<StorageResult> results) throws IOException {
         if (saving == null || remaining == null) {
-            return; // it was given up meanwhile
+            return; // the snapshot was abandoned in the meantime
         }
         try {
             SnapshotWriter current = writer;
@@ -254,25 +256,25 @@ final class StorageWorker {
                 current.append(remaining.next());
             }
             if (remaining.hasNext()) {
-                answer.accept(new SnapshotContinues());
+                results.accept(new SnapshotContinues());
                 return;
             }
             current.commit();
         } catch (DiskFullException e) {
-            giveUpSaving(answer);
+            giveUpSaving(results);
             return;
         }
         purge();
-        answer.accept(new SnapshotSaved(saving.snapshot()));
+        results.accept(new SnapshotSaved(saving.snapshot()));
         saved();
     }
 
-    private void giveUpSaving(Consumer<StorageAnswer> answer) throws IOException {
+    private void giveUpSaving(Consumer<StorageResult> results) throws IOException {
         if (writer != null) {
             writer.abort();
         }
         saved();
-        answer.accept(new SnapshotGivenUp());
+        results.accept(new SnapshotGivenUp());
     }
 
     private void saved() {
@@ -281,15 +283,15 @@ final class StorageWorker {
         remaining = null;
     }
 
-    private void read(ReadChunk read, Consumer<StorageAnswer> answer) throws IOException {
+    private void read(ReadChunk read, Consumer<StorageResult> results) throws IOException {
         EntryId last = read.snapshot().last();
         SnapshotFile file = SnapshotFile.exists(disk, last) ? openToSend(last) : null;
         if (file == null || read.offset() > file.size()) {
-            answer.accept(new ChunkMissing(read.to(), read.snapshot()));
+            results.accept(new ChunkMissing(read.to(), read.snapshot()));
             return;
         }
         Bytes data = file.read(read.offset(), buggify.at("raft.send-one-byte") ? 1 : chunkBytes);
-        answer.accept(new ChunkRead(read.to(), read.snapshot(), read.offset(), file.size(), data));
+        results.accept(new ChunkRead(read.to(), read.snapshot(), read.offset(), file.size(), data));
     }
 
     private SnapshotFile openToSend(EntryId last) throws IOException {
@@ -309,7 +311,7 @@ final class StorageWorker {
         }
     }
 
-    /** An open file would go on taking up room. */
+    /** Deletes old snapshots. It first closes the one being sent, because an open file keeps occupying space. */
     private void purge() throws IOException {
         closeSending();
         if (buggify.at("raft.purge-to-newest")) {
@@ -319,18 +321,18 @@ final class StorageWorker {
         }
     }
 
-    private void keep(SnapshotChunk chunk, Consumer<StorageAnswer> answer) throws IOException {
+    private void keep(SnapshotChunk chunk, Consumer<StorageResult> results) throws IOException {
         try {
-            receive(chunk, answer);
+            receive(chunk, results);
         } catch (DiskFullException e) {
-            drop(chunk.snapshot().last()); // and no answer: the leader will send it again, or another
+            drop(chunk.snapshot().last()); // no response: the leader will resend this snapshot or a newer one
         }
     }
 
-    private void receive(SnapshotChunk chunk, Consumer<StorageAnswer> answer) throws IOException {
+    private void receive(SnapshotChunk chunk, Consumer<StorageResult> results) throws IOException {
         SnapshotReceiver receiver = receivers.get(chunk.snapshot().last());
         if (receiver == null || receiver.size() != chunk.size()) {
-            drop(chunk.snapshot().last()); // a file of another form of the same snapshot
+            drop(chunk.snapshot().last()); // a different file for the same snapshot
             receiver = beginReceiving(chunk);
         }
         boolean wasComplete = receiver.isComplete();
@@ -338,12 +340,12 @@ final class StorageWorker {
             receiver.write(chunk.offset(), chunk.data());
         }
         if (!receiver.isComplete()) {
-            answer.accept(new ChunkKept(chunk, receiver.received()));
+            results.accept(new ChunkKept(chunk, receiver.received()));
         } else if (wasComplete || isIntact(receiver)) {
-            answer.accept(new SnapshotReceived(chunk));
+            results.accept(new SnapshotReceived(chunk));
         } else {
             receivers.remove(chunk.snapshot().last());
-            answer.accept(new ChunkKept(chunk, 0)); // from the beginning, then
+            results.accept(new ChunkKept(chunk, 0)); // restart the transfer from the beginning
         }
     }
 

@@ -1,27 +1,29 @@
 /**
- * One replica: the core, its disk and its state machine, without a thread or a socket.
+ * A complete Raft node that combines the core, a disk and a state machine, without threads or sockets.
  *
- * <p>{@link dev.ariadne.raft.node.RaftNode} is the loop: the host hands it messages, proposals and the time, and calls {@code flush}
- * after each batch of these. Beside it runs one actor, the storage worker, which owns the disk. Immutable jobs go there, immutable
- * answers come back, nothing else is shared; so no sync ever delays a message. What {@link dev.ariadne.raft.core.Ready} lets leave at
- * once leaves; a write goes to the worker and takes its promises along; they come back with the answer, and only then leave. Writes
- * that queued up while the disk was busy become one append with one sync. The state machine runs on the loop, over entries that are
- * durable here.
+ * <p>{@link dev.ariadne.raft.node.RaftNode} runs on the host's event loop. The host passes it messages, proposals and
+ * the time, and calls {@code flush} after each batch. A separate actor, the storage worker, owns the disk. The two
+ * exchange only immutable jobs and results, so a sync never delays a message. The ordinary messages of a
+ * {@link dev.ariadne.raft.core.Ready} are sent immediately. Its promises travel to the worker with the write, and are
+ * sent when the result comes back. Writes that queue up while the disk is busy become one append with one sync. The
+ * state machine runs on the loop, and applies only entries that are durable on this node.
  *
- * <p>A start is a recovery: snapshot first, then the log, as it turns out to be committed. There is no other way in, and a disk that
- * was never formatted is refused.
+ * <p>Every start is a recovery. The node restores its snapshot, and then applies log entries as it learns that they are
+ * committed. A disk that was never formatted is rejected.
  *
- * <p>Snapshots differ from §7 in that a file travels aside from the core, one chunk at a time, each asked for by the answer to the one
- * before and repeated while there is none. The receiver writes it aside, verifies all of it, and only then tells the core, which
- * decides as if it had come in one message. A restarted or damaged transfer begins at the first byte. A replica's own snapshot is
- * taken of a frozen state and written in slices, with writes to the log between them.
+ * <p>Unlike in §7, snapshot files are transferred outside the core, one chunk at a time. Each response requests the
+ * next chunk, and a chunk without a response is resent. The receiver writes a temporary file and verifies it. Only then
+ * does it notify the core, which acts as if the snapshot had arrived in one message. An interrupted or corrupt transfer
+ * restarts from the first byte. A local snapshot is taken from an immutable view of the state and written in slices,
+ * with log writes in between.
  *
- * <p>Who takes part, and where they are, is in the log and in snapshots from the first entry on, so that a replica needs to be told
- * nothing but who it is. A change holds from when it is applied. Messages are delivered between replicas that may believe each other
- * ({@code mayReceive}, {@code maySend}): whoever comes under a member's id with another disk has not promised what the member did.
+ * <p>The members and their addresses are stored in the log, from the first entry on, and in snapshots. A node therefore
+ * needs no configuration except its own identity. A membership change takes effect when it is applied.
+ * {@code mayReceive} and {@code maySend} filter messages by incarnation, because a node that has a member's ID but a
+ * different disk does not have that member's votes and entries.
  *
- * <p>What differs from etcd: there the application does all of this, learns of a lost snapshot by a report it has to make itself, and
- * keeps the addresses of members elsewhere; and the first configuration is in the log only if it was put there.
+ * <p>With etcd-raft, the application implements all of this. It must report lost snapshots itself and store the
+ * addresses of members elsewhere, and the initial configuration is in the log only if the application put it there.
  */
 @NullMarked
 package dev.ariadne.raft.node;

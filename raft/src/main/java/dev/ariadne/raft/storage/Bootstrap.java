@@ -18,13 +18,16 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Formats a disk, once in its life. Recovery refuses a disk that is not formatted, so that a member that lost its disk cannot
- * come back as one that never voted. Who lost its disk, or has one that recovery refuses as damaged, comes back as another replica: the
- * disk is wiped and formatted for no members under a new incarnation, and the cluster is asked to remove the old one and to add the new
- * one, which is then sent everything.
+ * Formats the disk of a new node. Recovery rejects an unformatted disk, so a member that lost its disk cannot return as
+ * if it had never voted.
  *
- * <p>The first configuration is in the log like all others: as committed entries that add the first members one by one, alike on all
- * of them. So whoever joins later can be sent the log from its beginning.
+ * <p>A node whose disk is lost or corrupt must rejoin as a new node. Wipe the disk and format it with a new incarnation
+ * and no members. Then remove the old member from the cluster and add the new one, which receives the whole state from
+ * the leader.
+ *
+ * <p>The initial configuration is stored in the log like any other, as committed entries that add the initial members
+ * one by one. These entries are identical on all initial members, so a node that joins later can receive the log from
+ * its beginning.
  */
 public final class Bootstrap {
     private static final long FIRST_SEQUENCE = 1;
@@ -33,11 +36,12 @@ public final class Bootstrap {
     private Bootstrap() {}
 
     /**
-     * Makes the disk that of a new replica. After a crash it is formatted or not, and if not, this can be called again.
+     * Formats the disk for a new node. Formatting is atomic: if a crash leaves the disk unformatted, call this method
+     * again.
      *
-     * @param first the voters that the cluster begins with, the same for each of them; empty for a replica that is to join a
-     *     cluster which exists already
-     * @throws IOException if anything is on the disk already
+     * @param first the initial voters, which must be the same on each of them; empty for a node that joins an existing
+     *     cluster
+     * @throws IOException if the disk is not empty
      */
     public static void format(Disk disk, Identity identity, AddressBook first) throws IOException {
         String name = FileNames.segment(FIRST_SEQUENCE);
@@ -52,11 +56,12 @@ public final class Bootstrap {
     }
 
     /**
-     * Makes the disk that of a replica of a new cluster which goes on where a snapshot of another ended. A disk that is not formatted when
-     * this is cut short is refused by everything, and has to be emptied by hand.
+     * Formats the disk for a node of a new cluster that starts from a snapshot of another cluster. If a crash
+     * interrupts this method before the disk is formatted, the disk is unusable until it is emptied manually.
      *
-     * @param snapshot of the members that the new cluster begins with; the same for each of them, as the pieces
-     * @throws IOException if anything is on the disk already
+     * @param snapshot metadata that lists the initial members of the new cluster. It must be the same on each of them,
+     *     as must {@code pieces}.
+     * @throws IOException if the disk is not empty
      */
     public static void restore(Disk disk, Identity identity, Snapshot snapshot, Iterator<Bytes> pieces)
             throws IOException {

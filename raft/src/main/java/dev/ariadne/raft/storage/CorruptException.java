@@ -4,8 +4,9 @@ import dev.ariadne.raft.codec.CodecException;
 import java.io.IOException;
 
 /**
- * A file holds what this replica cannot have written, or lacks what it must have. The node must not start on it, nor go on: a log
- * with a hole breaks promises. It may take part again as another replica, see {@link Bootstrap}. The message names the file and, where there is one, the offset.
+ * Thrown if a file contains data that this node cannot have written, or lacks data that it must contain. The node must
+ * not start or continue, because a gap in its log would invalidate its votes and acknowledgements. It can rejoin as a
+ * new node; see {@link Bootstrap}. The message names the file and, if applicable, the offset.
  */
 public final class CorruptException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -14,18 +14,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a directory to one owner. Other processes are kept away by a lock on a file in it, which the system takes back as soon as this
- * process closes that file anywhere; so within the process the directories are noted, and the file of one that is taken is never opened.
+ * Ensures that a directory has only one owner. A lock on a file in the directory excludes other processes. The
+ * operating system releases that lock as soon as this process closes any descriptor of the file. Within the process,
+ * locked directories are therefore tracked in a set, and the lock file of a directory in that set is never opened
+ * again.
  */
 public final class DirectoryLock implements Closeable {
     private static final String FILE = ".lock";
 
-    /** Directories that this process owns; guarded by itself. */
+    /** The directories that this process owns. Guarded by its own monitor. */
     private static final Set<Path> OWNED = new LinkedHashSet<>();
 
     private final Path directory;
 
-    /** Holds the lock while it is open; null if there never was a file to lock. */
+    /** Holds the lock while it is open. Null for a shared lock on a directory that has no lock file. */
     private final @Nullable FileChannel file;
 
     private DirectoryLock(Path directory, @Nullable FileChannel file) {
@@ -33,15 +35,15 @@ public final class DirectoryLock implements Closeable {
         this.file = file;
     }
 
-    /** @throws IOException if another owner has the directory; says whether that is another process */
+    /** @throws IOException if the directory is already locked; the message states whether by this process or another */
     static DirectoryLock take(Path directory) throws IOException {
         return take(directory, false);
     }
 
     /**
-     * Keeps a node from starting in a directory, and writes nothing.
+     * Takes a shared lock, which prevents a node from starting in the directory. Writes nothing.
      *
-     * @throws IOException if a node runs there
+     * @throws IOException if a node is running in the directory
      */
     public static DirectoryLock share(Path directory) throws IOException {
         return take(directory, true);
@@ -85,7 +87,7 @@ public final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Gives the directory free; a second time does nothing. */
+    /** Releases the lock. Further calls have no effect. */
     @Override
     public void close() throws IOException {
         if (file == null || file.isOpen()) {

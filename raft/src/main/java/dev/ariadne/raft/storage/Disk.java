@@ -6,46 +6,46 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A port: one flat directory of files, blocking, with a single owner at a time.
+ * The storage interface of a node: one flat directory of files, with blocking calls and one owner at a time.
  *
- * <p>Only what was synced survives a power failure: the bytes and length of a file after {@link DiskFile#sync}, its existence
- * under a name after {@link #syncDirectory}. After a sync that failed nothing written before it may be relied on, whatever a
- * later sync says.
+ * <p>Only synced data survives a power failure. {@link DiskFile#sync} makes the contents and length of a file durable,
+ * and {@link #syncDirectory} makes its name durable. After a failed sync, data written before it must not be relied on,
+ * even if a later sync succeeds.
  *
- * <p>What needs room throws {@link DiskFullException} if there is none: to create, to write and to rename. All other calls throw it
- * never, syncs least of all.
+ * <p>Creating, writing and renaming throw {@link DiskFullException} if there is no free space. No other call throws it;
+ * in particular, a sync never does.
  */
 public interface Disk {
-    /** Creates an empty file, open for reading and writing. Fails where the name is taken. */
+    /** Creates an empty file and opens it for reading and writing. Fails if the file exists. */
     DiskFile create(String name) throws IOException;
 
     /** Opens an existing file for reading and writing. */
     DiskFile open(String name) throws IOException;
 
-    /** Gives a file another name, atomically; a file that had that name is gone. */
+    /** Renames a file atomically, replacing any existing file with the new name. */
     void rename(String from, String to) throws IOException;
 
     void delete(String name) throws IOException;
 
-    /** The names of all files, in ascending order. */
+    /** Returns the names of all files, in ascending order. */
     List<String> list() throws IOException;
 
-    /** Makes creations, renames and deletions so far durable. */
+    /** Makes all previous creations, renames and deletions durable. */
     void syncDirectory() throws IOException;
 
-    /** An open file of a {@link Disk}. Positions and sizes count bytes. */
+    /** An open file of a {@link Disk}. Positions and sizes are in bytes. */
     interface DiskFile extends Closeable {
         long size() throws IOException;
 
         /**
-         * Reads some of the bytes from {@code position} on into what remains of the buffer; returns how many. That is at least one,
-         * unless there are none at the position or behind it, or no room in the buffer.
+         * Reads bytes from {@code position} into the buffer, and returns their number. The read may be short. It
+         * returns at least one byte, unless the position is at or beyond the end of the file or the buffer is full.
          */
         int read(long position, ByteBuffer into) throws IOException;
 
         /**
-         * Writes some of what remains in the buffer, at least one byte if there is one, extending the file where needed; returns
-         * how many.
+         * Writes bytes from the buffer at {@code position}, extending the file if necessary, and returns their number.
+         * The write may be short, but writes at least one byte unless the buffer is empty.
          */
         int write(long position, ByteBuffer from) throws IOException;
 

@@ -4,14 +4,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * There is no room for what was to be created or written; some of it may be there. Unlike other failures of a disk this one is
- * known in full, and the same may be tried again once there is room. Not for syncs: after one that failed, for whatever reason,
- * nothing is known of what was written before.
+ * Thrown if there is no free space to create or write a file. Part of the data may have been written. Unlike other disk
+ * errors, this one leaves the disk in a known state, so the operation may be retried when space is available. A sync
+ * must not throw it, because after any failed sync the state of earlier writes is unknown.
  */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** @param message names what was to be written */
+    /** @param message identifies the file that could not be written */
     public DiskFullException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

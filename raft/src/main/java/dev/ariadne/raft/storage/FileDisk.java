@@ -19,31 +19,36 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A directory of a real file system. It is locked against other processes until closed; files whose names begin with a dot, like
- * that of the lock, and subdirectories do not belong to the disk.
+ * A {@link Disk} backed by a directory of the real file system. The directory is locked against other processes until
+ * the disk is closed. Subdirectories and files whose names start with a dot, such as the lock file, are not part of the
+ * disk.
  *
- * <p>The thread that uses it must never be interrupted: that would close the file it is working on. Messages of exceptions name
- * the path.
+ * <p>Never interrupt the thread that uses this disk, because an interrupt closes the file channel in use. Exception
+ * messages include the path.
  */
 public final class FileDisk implements Disk, Closeable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_.-]*");
 
-    /** Made ahead at a time: enough for hundreds of small appends. The append that makes it waits until all of it is synced. */
+    /**
+     * The number of bytes preallocated at a time, enough for hundreds of small appends. The append that preallocates
+     * them waits until all of them are synced.
+     */
     static final int ROOM_BYTES = 128 << 10;
 
     /**
-     * Of room written at a time, and what a system keeps track of in memory. It does so of larger pieces where more is written at once;
-     * then a sync after a small append has to look at one of these, which takes longer, and the process is charged for all of it.
+     * Preallocation writes one page at a time. After a larger write, the kernel caches the data in larger units. A sync
+     * after a small append must then process a whole unit, which takes longer, and the process is charged for writing
+     * all of it.
      */
     private static final int PAGE_BYTES = 4 << 10;
 
     /**
-     * Written to a file before it is synced, whether or not somebody asks for that: a sync of a large file, at its end, holds up
-     * every other sync until all of it is written.
+     * A file is synced after this many bytes even if the caller does not request it. Syncing a large file only at the
+     * end would delay all other syncs until the whole file is written.
      */
     private static final int UNSYNCED_BYTES_MAX = 1 << 20;
 
-    /** A file that was synced so often after it had grown is a log. */
+    /** A file is treated as a log once it has grown and been synced this many times. */
     private static final int GROWTHS_MIN = 2;
 
     private final Path directory;
@@ -61,9 +66,9 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     /**
-     * Opens a directory, which is created if it is missing; its parent must exist.
+     * Opens a directory, and creates it if necessary. Its parent must exist.
      *
-     * @throws IOException if it cannot be used or is in use already
+     * @throws IOException if the directory cannot be used or is already locked
      */
     public static FileDisk open(Path directory) throws IOException {
         try {
@@ -81,7 +86,8 @@ public final class FileDisk implements Disk, Closeable {
     public DiskFile create(String name) throws IOException {
         Path path = path(name);
         for (ChannelFile file : openFiles) {
-            file.trim(); // what comes after it in a new file must not meet zeros at its end
+            // A file that has a successor must not end in preallocated zeros.
+            file.trim();
         }
         try {
             return opened(path, FileChannel.open(path, CREATE_NEW, READ, WRITE));
@@ -152,13 +158,13 @@ public final class FileDisk implements Disk, Closeable {
         }
     }
 
-    /** Gives the directory free; open files stay open. */
+    /** Releases the directory lock. Open files stay open. */
     @Override
     public void close() throws IOException {
         lock.close();
     }
 
-    /** Syncs of files so far. */
+    /** Returns the number of file syncs so far. */
     long syncs() {
         return syncs;
     }
@@ -169,7 +175,7 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     private Path path(String name) {
-        checkArgument(NAME.matcher(name).matches(), "'%s' is not the name of a file in one flat directory", name);
+        checkArgument(NAME.matcher(name).matches(), "'%s' is not a valid file name in a flat directory", name);
         return directory.resolve(name);
     }
 
@@ -183,9 +189,11 @@ public final class FileDisk implements Disk, Closeable {
         return new IOException(message(action, path, e), e);
     }
 
-    /** As {@link #failed}, for what needs room. */
+    /** Like {@link #failed}, for operations that need free space. */
     private static IOException notWritten(String action, Path path, IOException e) {
-        return FullDisk.isReason(e) ? new DiskFullException(message(action, path, e), e) : failed(action, path, e);
+        return DiskFullDetector.isReason(e)
+                ? new DiskFullException(message(action, path, e), e)
+                : failed(action, path, e);
     }
 
     private static String message(String action, Path path, IOException e) {
@@ -193,18 +201,19 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     /**
-     * An open file. One that grows by appends with a sync after each, as a log does, is given room ahead, filled with zeros: then most
-     * syncs have only data to write, and not a new length as well. The room is no part of the file as {@link DiskFile} shows it, and
-     * is given back before another file is created or this one is closed. If the process ends before, the file has zeros at its end.
+     * An open file. A file that grows by synced appends, as a log does, is preallocated with zeros, so that most syncs
+     * write only data and not a new length as well. The preallocated space is not visible through {@link DiskFile}. It
+     * is truncated before another file is created and when this file is closed. If the process ends before that, the
+     * file ends in zeros.
      */
     private final class ChannelFile implements DiskFile {
         private final Path path;
         private final FileChannel channel;
 
-        /** As far as something was written. */
+        /** The logical size: the end of the written data. */
         private long size;
 
-        /** Of the file as the system has it. Invariant: at least {@link #size}, with zeros between the two. */
+        /** The physical size. Invariant: at least {@link #size}, and the bytes between the two are zero. */
         private long room;
 
         /** Bytes written since the last sync. */
@@ -213,7 +222,7 @@ public final class FileDisk implements Disk, Closeable {
         /** Whether anything was appended since the last sync. */
         private boolean grown;
 
-        /** Syncs after something was appended. */
+        /** The number of syncs that followed an append. */
         private int growths;
 
         ChannelFile(Path path, FileChannel channel) throws IOException {
@@ -261,7 +270,10 @@ public final class FileDisk implements Disk, Closeable {
             }
         }
 
-        /** Whether there is any is not for this to say: the write that follows does. */
+        /**
+         * Preallocates space beyond {@code end}. Errors are ignored, because the write that follows reports a full
+         * disk.
+         */
         private void makeRoom(long end) throws IOException {
             long next = end + ROOM_BYTES;
             for (long at = Math.max(size, room); at < next; at = room) {
@@ -275,7 +287,7 @@ public final class FileDisk implements Disk, Closeable {
             }
         }
 
-        /** Gives back what is not used. */
+        /** Releases the unused preallocated space. */
         private void trim() throws IOException {
             if (room > size) {
                 truncate(size);
@@ -294,7 +306,9 @@ public final class FileDisk implements Disk, Closeable {
             }
         }
 
-        /** The length counts as what is needed to read the data back, so fdatasync keeps it; only times may be lost. */
+        /**
+         * Calls fdatasync. It also persists the length, which is needed to read the data; only timestamps may be lost.
+         */
         private void force() throws IOException {
             try {
                 channel.force(false);

@@ -13,27 +13,27 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a file cannot be used. Java's own messages are often no more than its name. */
+/** Describes file errors for users. The JDK's own messages often contain only the file name. */
 public final class FileErrors {
     private FileErrors() {}
 
-    /** The file and the reason, in one line. */
+    /** Returns the file name and the reason, in one line. */
     public static String line(IOException e) {
         return e instanceof FileSystemException failed && failed.getFile() != null
                 ? failed.getFile() + ": " + reason(e)
                 : reason(e);
     }
 
-    /** The reason alone. */
+    /** Returns only the reason. */
     public static String reason(IOException e) {
         if (e instanceof NoSuchFileException missing) {
             return missing(missing.getFile());
         } else if (e instanceof AccessDeniedException denied && denied.getFile() != null) {
             return denied(Path.of(denied.getFile()));
         } else if (e instanceof FileAlreadyExistsException) {
-            return "there is one already";
+            return "it already exists";
         } else if (e instanceof NotDirectoryException) {
-            return "it is no directory";
+            return "it is not a directory";
         } else if (e instanceof FileSystemException failed && failed.getReason() != null) {
             return failed.getReason();
         }
@@ -44,10 +44,13 @@ public final class FileErrors {
         Path parent = file == null ? null : Path.of(file).toAbsolutePath().getParent();
         return parent == null || Files.isDirectory(parent)
                 ? "there is no such file"
-                : "there is no such file, since there is no directory " + parent;
+                : "there is no such file, because there is no directory " + parent;
     }
 
-    /** Names what stands in the way: a directory above the file, the file, or the directory that it was to be created in. */
+    /**
+     * Names the path that denies access: an ancestor directory, the file, or the directory in which it was to be
+     * created.
+     */
     private static String denied(Path file) {
         Path at = file.toAbsolutePath().normalize();
         Path obstacle = at;

@@ -6,18 +6,18 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The names on a disk. Numbers are compared as numbers, never names as text. */
+/** The names of the files on a disk. Files are ordered by the numbers in their names, never by comparing text. */
 final class FileNames {
-    /** Follows the name of a file that is being written by this replica. */
+    /** The suffix of a file that this node is still writing. */
     static final String TEMPORARY = ".tmp";
 
-    /** Follows the name of a snapshot that is being received. */
+    /** The suffix of a snapshot that is still being received. */
     static final String PARTIAL = ".part";
 
     private static final String SEGMENT = "wal-";
     private static final String SNAPSHOT = "snapshot-";
 
-    /** How many hexadecimal digits a number has. */
+    /** The number of hexadecimal digits in each number. */
     private static final int DIGITS = 16;
 
     private static final Comparator<EntryId> BY_INDEX =
@@ -34,7 +34,7 @@ final class FileNames {
         return SNAPSHOT + hex.toHexDigits(last.index()) + "-" + hex.toHexDigits(last.term());
     }
 
-    /** The sequences of the segments among the files, in ascending order. */
+    /** Returns the sequence numbers of the segment files, in ascending order. */
     static List<Long> segments(List<String> files) {
         List<Long> sequences = new ArrayList<>();
         for (String name : files) {
@@ -47,7 +47,7 @@ final class FileNames {
         return sequences;
     }
 
-    /** The last entries of the snapshots among the files, in ascending order of index. */
+    /** Returns the last entries of the snapshot files, in ascending order of index. */
     static List<EntryId> snapshots(List<String> files) {
         List<EntryId> snapshots = new ArrayList<>();
         for (String name : files) {
@@ -67,7 +67,7 @@ final class FileNames {
         return snapshots;
     }
 
-    /** Whether {@link #DIGITS} lower-case hexadecimal digits stand at this place. */
+    /** Whether the name has {@link #DIGITS} lower-case hexadecimal digits at {@code start}. */
     private static boolean isNumber(String name, int start) {
         for (int i = start; i < start + DIGITS; i++) {
             char c = name.charAt(i);
@@ -78,7 +78,7 @@ final class FileNames {
         return true;
     }
 
-    /** The files that nobody finished. */
+    /** Returns the temporary and partial files. */
     static List<String> unfinished(List<String> files) {
         return files.stream()
                 .filter(name -> name.endsWith(TEMPORARY) || name.endsWith(PARTIAL))

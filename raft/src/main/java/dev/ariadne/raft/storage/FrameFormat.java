@@ -6,25 +6,25 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * How a file is divided into frames:
+ * The framing of log and snapshot files:
  *
  * <pre>
- * length            4   of the payload, at least one byte
- * header CRC-32C    4   of salt, offset, length
- * payload CRC-32C   4   of salt, offset, length, payload
+ * length            4   payload length, at least one byte
+ * header CRC-32C    4   covers salt, offset and length
+ * payload CRC-32C   4   covers salt, offset, length and payload
  * payload
  * </pre>
  *
- * The checksums cover where the frame belongs, the salt naming the file and the offset its place in there, so that what some
- * other write left behind never passes for a frame, and neither do zeros. The length has a checksum of its own because it
- * decides what lies behind the frame, whatever the state of the payload.
+ * The checksums cover the location of the frame: the salt identifies the file, and the offset is the position in that
+ * file. Neither zeros nor data left by another write can therefore be mistaken for a frame. The length has its own
+ * checksum because it locates the next frame even if the payload is corrupt.
  */
 final class FrameFormat {
     static final int HEADER_BYTES = 12;
 
     private final CRC32C crc = new CRC32C();
 
-    /** What the header checksum covers: the salt, then room for offset and length. */
+    /** The input of the header checksum: the salt, followed by space for the offset and the length. */
     private final ByteBuffer place;
 
     FrameFormat(long... salt) {
@@ -34,12 +34,15 @@ final class FrameFormat {
         }
     }
 
-    /** Leaves room for a header, after which the caller writes the payload. */
+    /** Reserves space for a header. The caller then writes the payload. */
     static void begin(ByteWriter out) {
         out.int32(0).int32(0).int32(0);
     }
 
-    /** Fills in the header of the frame that begins at {@code start} of the writer and will be at {@code offset} of the file. */
+    /**
+     * Fills in the header of the frame at {@code start} in the writer, which will be stored at {@code offset} in the
+     * file.
+     */
     void seal(ByteWriter out, int start, long offset) {
         int length = out.length() - start - HEADER_BYTES;
         out.setInt32(start, length);
@@ -48,7 +51,7 @@ final class FrameFormat {
         out.setInt32(start + 2 * Integer.BYTES, (int) crc.getValue());
     }
 
-    /** The length of the payload that the header at {@code start} of the array announces, or -1 if it is none. */
+    /** Returns the payload length from the header at {@code start}, or -1 if there is no valid header. */
     int length(byte[] bytes, int start, long offset) {
         if (bytes.length - start < HEADER_BYTES) {
             return -1;
@@ -58,7 +61,7 @@ final class FrameFormat {
         return valid ? length : -1;
     }
 
-    /** Whether the payload of the frame with the valid header at {@code start} is there and undamaged. */
+    /** Whether the payload is complete and matches its checksum. The header at {@code start} must be valid. */
     boolean isIntact(byte[] bytes, int start, int length, long offset) {
         if (length > bytes.length - start - HEADER_BYTES) {
             return false;
@@ -68,7 +71,7 @@ final class FrameFormat {
         return int32(bytes, start + 2 * Integer.BYTES) == (int) crc.getValue();
     }
 
-    /** Leaves the checksum in a state to which the payload can be added. */
+    /** Computes the header checksum, and leaves {@code crc} ready for the payload to be added. */
     private int headerCrc(long offset, int length) {
         int end = place.capacity();
         place.putLong(end - Integer.BYTES - Long.BYTES, offset).putInt(end - Integer.BYTES, length);

@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.raft.membership.NodeId;
 
 /**
- * Whose disk it is.
+ * Identifies the node that owns a disk.
  *
- * @param incarnation not negative; tells a machine that lost its disk from the member it was
+ * @param incarnation a non-negative number that distinguishes a node that lost its disk from the original member
  */
 public record Identity(long clusterId, NodeId nodeId, long incarnation) {
     public Identity {

@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a disk says about its replica.
+ * The state of a node as stored on its disk.
  *
- * @param hardState of which the term is at least that of the snapshot and of the last entry, and the commit index lies from the
- *     snapshot to the last entry
- * @param snapshot the newest, or {@link Snapshot#NOTHING}
- * @param before the entry before the first of {@code entries}, at or before the end of the snapshot
- * @param entries all that are left of the log, without gap; some may also be in the snapshot
+ * @param hardState the hard state. Its term is at least that of the snapshot and of the last entry. Its commit index
+ *     lies between the snapshot and the last entry.
+ * @param snapshot the newest snapshot, or {@link Snapshot#NOTHING}
+ * @param before the entry just before the first of {@code entries}, at or before the end of the snapshot
+ * @param entries all remaining log entries, without gaps; the snapshot may cover some of them
  */
 public record Image(Identity identity, HardState hardState, Snapshot snapshot, EntryId before, List<Entry> entries) {
     public Image {
@@ -27,9 +27,9 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
     }
 
     /**
-     * Joins the log with the newest snapshot.
+     * Combines the log with the newest snapshot.
      *
-     * @param newest null if there is none
+     * @param newest null if there is no snapshot
      */
     static Image of(Replay replay, @Nullable Snapshot newest) throws CorruptException {
         Snapshot snapshot = newest != null ? newest : Snapshot.NOTHING;
@@ -69,7 +69,10 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
         return present.equals(id);
     }
 
-    /** A snapshot of a later term may have been installed just before the power failed, its term and commit not yet logged. */
+    /**
+     * Raises the term and the commit index to match the snapshot. Power may have failed after a snapshot of a later
+     * term was installed, but before its term and commit index were logged.
+     */
     private static HardState raise(HardState state, long term, long commit) {
         boolean isLater = term > state.term();
         return new HardState(

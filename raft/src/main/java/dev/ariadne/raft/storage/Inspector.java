@@ -8,23 +8,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at one disk again and again. What it finds is what {@link Recovered#inspect} would find, at the price of reading the bytes:
- * it decodes only what it has not seen in the same place before.
+ * Inspects the same disk repeatedly, with the same results as {@link Recovered#inspect}. Each inspection reads the
+ * bytes again, but decodes only the data that has changed.
  */
 public final class Inspector {
-    /** What was read the last time; null if there is nothing to go on from. */
+    /** The result of the previous inspection; null if the next one must start from scratch. */
     private @Nullable Replay replay;
 
     private @Nullable Snapshot snapshot;
 
-    /** The file of {@link #snapshot}. */
+    /** The contents of the file of {@link #snapshot}. */
     private byte[] snapshotBytes = new byte[0];
 
-    /** @throws IOException as {@link Recovered#inspect} would */
+    /** @throws IOException in the same cases as {@link Recovered#inspect} */
     public Image inspect(Disk disk) throws IOException {
         List<String> files = disk.list();
         Replay last = replay;
-        replay = null; // of no use if what follows throws
+        replay = null; // unusable if the following code throws
         Replay next = last != null && last.goOn(disk, files) ? last : Recovered.replay(disk, files);
         Image image = Image.of(next, readNewest(disk, files, next.header().identity()));
         replay = next;

@@ -13,41 +13,43 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands in the files of a log, frame by frame, for people. Reads only, and goes on behind damage where it can: whether a log can
- * be relied on is for {@link Recovered} to say.
+ * Lists the frames of a write-ahead log, for diagnostic tools. It only reads, and continues after corruption where it
+ * can. Use {@link Recovered} to determine whether a log is usable.
  */
 public final class LogFrames {
     private LogFrames() {}
 
-    /** Something that stands in a segment. */
+    /** An item found in a segment. */
     public sealed interface Found {
         String file();
 
-        /** In bytes from the beginning of the file. */
+        /** The position in bytes from the start of the file. */
         long offset();
     }
 
     /**
      * The first frame of a segment.
      *
-     * @param isReset whether the log is empty after {@code before}, whatever the segments before this one say
-     * @param before the last entry of the log when the segment was begun
-     * @param state when the segment was begun
+     * @param isReset whether the log is empty after {@code before}, regardless of the contents of earlier segments
+     * @param before the last entry of the log when the segment was created
+     * @param state the hard state when the segment was created
      */
     public record Header(String file, long offset, Identity identity, boolean isReset, EntryId before, HardState state)
             implements Found {}
 
-    /** A frame that was synced as a whole. */
+    /** An intact frame. Each frame is written and synced as a unit. */
     public record Frame(String file, long offset, HardState state, List<Entry> entries) implements Found {
         public Frame {
             entries = List.copyOf(entries);
         }
     }
 
-    /** The rest of a segment, in which no frame begins: the torn end that a power failure leaves, or damage. */
+    /**
+     * The rest of a segment that does not start with a valid frame: a torn write after a power failure, or corruption.
+     */
     public record Unreadable(String file, long offset, long bytes, String reason) implements Found {}
 
-    /** Walks through all segments in order. */
+    /** Visits the contents of all segments in order. */
     public static void walk(Disk disk, Consumer<Found> visitor) throws IOException {
         for (long sequence : FileNames.segments(disk.list())) {
             String file = FileNames.segment(sequence);
@@ -61,7 +63,7 @@ public final class LogFrames {
         try {
             ByteReader in = payload(format, bytes, 0);
             if (in == null) {
-                visitor.accept(new Unreadable(file, 0, bytes.length, "no header of a segment"));
+                visitor.accept(new Unreadable(file, 0, bytes.length, "no valid segment header"));
                 return;
             }
             int first = FrameFormat.HEADER_BYTES + in.remaining();

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica found again on its disk: what it knows, all of it durable, and the log to go on with.
+ * The result of recovery: the durable state of a node, and the write-ahead log to which it appends from now on.
  *
- * <p>The pieces of the snapshot are read with {@link SnapshotFile#open}; there is a file unless {@code image.snapshot()} ends at
- * {@link EntryId#ZERO}.
+ * <p>Read the contents of the snapshot with {@link SnapshotFile#open}. The file exists unless {@code image.snapshot()}
+ * ends at {@link EntryId#ZERO}.
  */
 public record Recovered(Image image, Wal wal) {
     /**
-     * Recovers a disk. May be cut short by another power failure at any point and called again.
+     * Recovers a disk. If another power failure interrupts recovery at any point, it can safely be run again.
      *
-     * @throws CorruptException if a file is damaged, missing, or belongs to another replica
-     * @throws IOException if the disk is not formatted or fails
+     * @throws CorruptException if a file is corrupt, is missing, or belongs to another node
+     * @throws IOException if the disk is not formatted or an I/O error occurs
      */
     public static Recovered recover(Disk disk, WalOptions options) throws IOException {
         List<String> files = disk.list();
@@ -37,7 +37,7 @@ public record Recovered(Image image, Wal wal) {
         return new Recovered(image, wal);
     }
 
-    /** What {@link #recover} would find, without writing anything; none of it is known to be durable. */
+    /** Returns the state that {@link #recover} would find, without writing. That state is not known to be durable. */
     public static Image inspect(Disk disk) throws IOException {
         List<String> files = disk.list();
         return join(disk, files, replay(disk, files));
@@ -70,8 +70,9 @@ public record Recovered(Image image, Wal wal) {
     }
 
     /**
-     * Writes the last segment and the newest snapshot anew. What the page cache shows of them may never reach the disk, if the
-     * node stopped because a sync had failed. All else was synced, and known to be, before anything was built on it.
+     * Rewrites the last segment and the newest snapshot. If the node stopped because a sync failed, their contents may
+     * exist only in the page cache and never reach the disk. All other files were synced successfully before anything
+     * depended on them.
      */
     private static void rewrite(Disk disk, List<String> files, Replay replay, Image image) throws IOException {
         for (String unfinished : FileNames.unfinished(files)) {

@@ -13,14 +13,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the segments on a disk say, one after the other. Reads only. */
+/** Reconstructs the log and the hard state by reading the segments in order. It never writes. */
 final class Replay {
-    /** What a disk writes whole or not at all. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
 
     private final List<Segment> segments = new ArrayList<>();
 
-    /** The bytes of each segment but the last. */
+    /** The contents of every segment except the last. */
     private final List<byte[]> closed = new ArrayList<>();
 
     private final List<Entry> entries = new ArrayList<>();
@@ -28,18 +28,19 @@ final class Replay {
     private SegmentHeader header;
     private HardState state;
 
-    /** The entry before the first one in {@link #entries}. */
+    /** The entry just before the first one in {@link #entries}. */
     private EntryId before;
 
-    /** All whole frames of the segment to append to. */
+    /** The complete frames of the last segment, to which the log appends. */
     private ByteBuffer tail;
 
-    /** A last segment of which not even the header was finished. */
+    /** The name of a final segment whose header was not written completely, or null. */
     private @Nullable String torn;
 
     /**
-     * Replays the segments among the files, of which there must be one: those behind the last gap. What a gap may cost is for
-     * the snapshot to answer; where it covers the gap, this is a compaction of which not every deletion is durable.
+     * Replays the segments after the last gap in the sequence numbers. There must be at least one segment. The caller
+     * checks that the snapshot covers the gap. If it does, the gap comes from a compaction in which only some deletions
+     * became durable.
      */
     static Replay of(Disk disk, List<String> files) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
@@ -57,9 +58,9 @@ final class Replay {
     }
 
     /**
-     * Reads what has been added since the last time.
+     * Reads the data that was appended since the previous read.
      *
-     * @return false if that is not all that has changed; this replay is of no use any more then
+     * @return false if anything else has changed, in which case this replay must be discarded
      */
     boolean goOn(Disk disk, List<String> files) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
@@ -178,7 +179,7 @@ final class Replay {
         }
     }
 
-    /** The segment must go on where the one before it ended. */
+    /** Checks that the segment continues where the previous one ended, and adopts its header. */
     private void follow(String name, SegmentHeader next) throws CorruptException {
         if (!next.identity().equals(header.identity())) {
             throw new CorruptException(
@@ -221,10 +222,11 @@ final class Replay {
     }
 
     /**
-     * Refuses a bad frame that power failure cannot explain: every frame is synced before the next one, and a segment before
-     * the next one, so only the very last frame may be bad; and where it is bad, something was not written.
+     * Rejects a bad frame unless a power failure can explain it. Each frame is synced before the next frame is written,
+     * and each segment before the next segment. So only the very last frame can be torn, and some of its bytes must be
+     * missing.
      *
-     * @param length of the payload as its header has it, or -1 if the header itself is bad
+     * @param length the payload length from the header, or -1 if the header itself is invalid
      */
     private static void requireTorn(String name, FrameFormat format, byte[] bytes, int at, int length, boolean isLast)
             throws CorruptException {
@@ -247,7 +249,7 @@ final class Replay {
         }
     }
 
-    /** Behind it there are zeros only: what was never written, be it that a disk makes room ahead for a file that grows. */
+    /** Returns the length without trailing zeros. Those bytes were never written, for example preallocated space. */
     private static int written(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] == 0) {
@@ -268,8 +270,8 @@ final class Replay {
     }
 
     /**
-     * Whether there is a sector of a frame that was not written to its end, so that its last byte is zero or behind the end of the
-     * file. One that is zero by itself cannot be told from that.
+     * Whether a sector of the frame was not written completely, so that its last byte is zero or beyond the end of the
+     * file. A complete sector that happens to end in zero is indistinguishable from that.
      */
     private static boolean lacksBytes(byte[] bytes, int at, long end) {
         if (end > bytes.length || end - at < FrameFormat.HEADER_BYTES) {
@@ -311,7 +313,8 @@ final class Replay {
         }
         entries.subList((int) Math.max(0, kept), entries.size()).clear();
         if (kept < 0) {
-            // It overwrites what a deleted segment held, be it of a later term; what came before it is in the snapshot.
+            // The entry overwrites one from a deleted segment, possibly of a later term. The snapshot covers the
+            // entries before it.
             before = entry.id();
         } else if (entry.term() < last().term()) {
             throw misplaced(name, at, entry);

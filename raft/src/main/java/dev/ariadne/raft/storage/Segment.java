@@ -3,9 +3,10 @@ package dev.ariadne.raft.storage;
 import dev.ariadne.raft.log.EntryId;
 
 /**
- * A segment of the log, as far as compaction cares.
+ * The information about a log segment that compaction needs.
  *
- * @param before the last entry of the log when the segment was begun: all that came behind it later is in this segment or after
+ * @param before the last entry of the log when the segment was created. All entries after it are in this segment or a
+ *     later one.
  */
 record Segment(long sequence, EntryId before) {
     String fileName() {

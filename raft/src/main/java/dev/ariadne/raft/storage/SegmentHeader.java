@@ -8,27 +8,29 @@ import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.log.EntryId;
 
 /**
- * The first frame of a segment: enough to begin with it once the segments before it are deleted.
+ * The first frame of a segment. It lets recovery start at this segment after the earlier ones have been deleted.
  *
- * @param isReset whether the log is empty after {@code before}, whatever the segments before this one say
- * @param before the last entry of the log when the segment was begun
- * @param state when the segment was begun
+ * @param isReset whether the log is empty after {@code before}, regardless of the contents of earlier segments
+ * @param before the last entry of the log when the segment was created
+ * @param state the hard state when the segment was created
  */
 record SegmentHeader(Identity identity, boolean isReset, EntryId before, HardState state) {
     private static final long MAGIC = 0x415249_57414cL << 16;
     private static final int VERSION = 1;
 
-    /** How the first frame is framed: the identity is known only after reading it. */
+    /**
+     * Returns the format of the first frame. Its salt excludes the identity, which is unknown until the frame is read.
+     */
     static FrameFormat headerFormat(long sequence) {
         return new FrameFormat(sequence);
     }
 
-    /** How the other frames are framed. */
+    /** Returns the format of all other frames. */
     static FrameFormat dataFormat(Identity identity, long sequence) {
         return new FrameFormat(identity.clusterId(), identity.nodeId().value(), identity.incarnation(), sequence);
     }
 
-    /** The header as the frame at the start of a file. */
+    /** Encodes this header as the first frame of a file. */
     ByteWriter toFrame(long sequence) {
         ByteWriter out = new ByteWriter();
         FrameFormat.begin(out);
@@ -42,7 +44,7 @@ record SegmentHeader(Identity identity, boolean isReset, EntryId before, HardSta
         return out;
     }
 
-    /** Reads the payload of the frame. */
+    /** Decodes a header from the payload of a frame. */
     static SegmentHeader read(ByteReader in) throws CodecException {
         long opening = in.int64("magic");
         if (opening != (MAGIC | VERSION)) {

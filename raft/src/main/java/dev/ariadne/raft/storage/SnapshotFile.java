@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot file, open for reading: by pieces into a state machine, or as it is for a follower. */
+/** A snapshot file that is open for reading, either as pieces for a state machine or as raw bytes for a follower. */
 public final class SnapshotFile implements Closeable {
 
     private final String name;
@@ -29,13 +29,13 @@ public final class SnapshotFile implements Closeable {
     private final Snapshot meta;
     private final FrameFormat format;
 
-    /** Where the first frame after the header begins. */
+    /** The offset of the first frame after the header. */
     private final long dataStart;
 
-    /** How far the file was verified for those who get it as it is. */
+    /** Tracks how much of the file has been verified for raw reads. */
     private @Nullable Pieces verified;
 
-    /** @param expected the cluster that it has to be of; null for any */
+    /** @param expected the required cluster ID, or null to accept any cluster */
     private SnapshotFile(String name, DiskFile file, @Nullable Long expected) throws IOException {
         this.name = name;
         this.file = file;
@@ -56,7 +56,9 @@ public final class SnapshotFile implements Closeable {
         format = SnapshotFormat.dataFormat(clusterId, meta.last());
     }
 
-    /** Opens the snapshot up to {@code last}. Only its header is verified here, the pieces whenever they are read. */
+    /**
+     * Opens the snapshot that ends at {@code last}, and verifies its header. Pieces are verified when they are read.
+     */
     public static SnapshotFile open(Disk disk, long clusterId, EntryId last) throws IOException {
         SnapshotFile snapshot = open(disk, clusterId, FileNames.snapshot(last));
         if (!snapshot.meta.last().equals(last)) {
@@ -66,12 +68,12 @@ public final class SnapshotFile implements Closeable {
         return snapshot;
     }
 
-    /** Whether there is a snapshot up to {@code last}; the older ones are deleted as new ones come. */
+    /** Whether the snapshot that ends at {@code last} exists. Old snapshots are deleted as new ones are written. */
     public static boolean exists(Disk disk, EntryId last) throws IOException {
         return disk.list().contains(FileNames.snapshot(last));
     }
 
-    /** Opens one of any cluster and under any name, for who looks at it from outside. */
+    /** Opens a snapshot file with any name and from any cluster, for offline tools. */
     public static SnapshotFile openAny(Disk disk, String name) throws IOException {
         return open(disk, null, name);
     }
@@ -86,12 +88,12 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Deletes all snapshots but the newest two: the one before the newest may still be on its way to a follower. */
+    /** Deletes all snapshots except the newest two. The second newest may still be in transit to a follower. */
     public static void purge(Disk disk) throws IOException {
         purge(disk, 2);
     }
 
-    /** Deletes all snapshots but the newest, for want of room. Returns whether there were others. */
+    /** Deletes all snapshots except the newest, to free space. Returns whether any was deleted. */
     public static boolean purgeToNewest(Disk disk) throws IOException {
         return purge(disk, 1);
     }
@@ -119,8 +121,9 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * At most {@code max} bytes of the file itself from {@code offset} on, fewer only at its end: what travels in chunks. The file is
-     * verified up to there first, from its beginning if that is asked for, and otherwise on from where it was verified last.
+     * Reads {@code max} raw bytes at {@code offset}, or fewer at the end of the file, for a snapshot chunk. The file is
+     * first verified up to the end of the chunk. Verification restarts if {@code offset} is zero, and otherwise
+     * continues from its previous position.
      */
     public Bytes read(long offset, int max) throws IOException {
         checkArgument(offset >= 0 && offset <= size && max >= 0, "no %s bytes at %s of %s", max, offset, size);
@@ -135,22 +138,22 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * The pieces, each verified as it is read, and their number at the end. The iterator throws {@link UncheckedIOException}, of
-     * which the cause may be a {@link CorruptException}.
+     * Returns the pieces. Each piece is verified as it is read, and their number is verified at the end. The iterator
+     * throws {@link UncheckedIOException}, whose cause may be a {@link CorruptException}.
      */
     public Iterator<Bytes> pieces() {
         return new Pieces();
     }
 
-    /** Reads the whole file. */
+    /** Reads and verifies the whole file. */
     public void verify() throws IOException {
         Pieces pieces = new Pieces();
         while (pieces.read() != null) {
-            // reading verifies
+            // read() verifies each piece
         }
     }
 
-    /** Puts a durable copy of this file in its place, written anew of what is verified while it is read. */
+    /** Replaces this file with a durable copy, and verifies each piece while copying it. */
     void rewrite(Disk disk, long clusterId) throws IOException {
         SnapshotWriter copy = SnapshotWriter.create(disk, clusterId, meta);
         Pieces pieces = new Pieces();
@@ -191,9 +194,9 @@ public final class SnapshotFile implements Closeable {
         return new CorruptException(name, "the frame at byte " + offset + " is damaged");
     }
 
-    /** A walk through the file. */
+    /** Iterates over the pieces of the file. */
     private final class Pieces implements Iterator<Bytes> {
-        /** Where the next frame begins; {@link #size} once the trailer was read. */
+        /** The offset of the next frame; {@link #size} after the trailer has been read. */
         private long offset = dataStart;
 
         private long pieces;
@@ -222,7 +225,7 @@ public final class SnapshotFile implements Closeable {
             return piece;
         }
 
-        /** The next piece, or null after the trailer has confirmed that this was all. */
+        /** Returns the next piece, or null after verifying the trailer. */
         @Nullable
         Bytes read() throws IOException {
             long start = offset;

@@ -9,11 +9,12 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 
 /**
- * What a snapshot file holds, in frames: a header, which names the cluster and what the snapshot stands for; the pieces, as the
- * state machine gave them; a trailer, which counts them. So the file can be verified alone, and its end is known for the end.
+ * The frames of a snapshot file: a header with the cluster ID and the snapshot metadata, the pieces from the state
+ * machine, and a trailer that counts the pieces. A file can therefore be verified on its own, and truncation is
+ * detected.
  */
 final class SnapshotFormat {
-    /** How the first frame is framed. */
+    /** The salt of the first frame. */
     static final long HEADER_SALT = 0x41525f534e415031L;
 
     static final int PIECE = 1;
@@ -26,7 +27,7 @@ final class SnapshotFormat {
     /**
      * The last frame.
      *
-     * @param bytes in all pieces together
+     * @param bytes the total size of all pieces
      */
     record Trailer(long pieces, long bytes) {}
 
@@ -34,7 +35,7 @@ final class SnapshotFormat {
         return new FrameFormat(HEADER_SALT);
     }
 
-    /** How the other frames are framed. */
+    /** Returns the format of all frames after the header. */
     static FrameFormat dataFormat(long clusterId, EntryId last) {
         return new FrameFormat(HEADER_SALT, clusterId, last.term(), last.index());
     }
@@ -58,7 +59,7 @@ final class SnapshotFormat {
         out.int8(TRAILER).int64(trailer.pieces()).int64(trailer.bytes());
     }
 
-    /** Reads what follows the kind. */
+    /** Reads the fields that follow the kind byte. */
     static Trailer readTrailer(ByteReader in) throws CodecException {
         Trailer trailer = new Trailer(in.natural("pieces"), in.natural("bytes"));
         in.end();

@@ -9,9 +9,11 @@ import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.IOException;
 
 /**
- * Puts a snapshot file of another replica together from its chunks. The file counts once {@link #install} returns. After a {@link
- * DiskFullException} it can be aborted, or its installation tried again; after an exception other than that and {@link
- * CorruptException} nothing may be tried again, and the node has to stop.
+ * Reassembles a snapshot file from the chunks that another node sends. The snapshot takes effect when {@link #install}
+ * returns.
+ *
+ * <p>After a {@link DiskFullException}, the caller may abort or retry the installation. After any exception other than
+ * that or {@link CorruptException}, nothing may be retried and the node must stop.
  */
 public final class SnapshotReceiver {
     private final Disk disk;
@@ -21,7 +23,6 @@ public final class SnapshotReceiver {
     private final long size;
     private final DiskFile file;
 
-    /** How many bytes are here: where the next chunk begins. */
     private long received;
 
     private boolean verified;
@@ -37,10 +38,10 @@ public final class SnapshotReceiver {
     }
 
     /**
-     * Begins the file, under a temporary name. Only one receiver may be at work on a snapshot.
+     * Creates the file under a temporary name. There must be at most one receiver for each snapshot.
      *
-     * @param snapshot what the sender says the file stands for
-     * @param size of the whole file in bytes
+     * @param snapshot the metadata that the sender announced
+     * @param size the size of the whole file in bytes
      */
     public static SnapshotReceiver create(Disk disk, long clusterId, Snapshot snapshot, long size) throws IOException {
         return new SnapshotReceiver(disk, clusterId, snapshot, size);
@@ -50,12 +51,12 @@ public final class SnapshotReceiver {
         return snapshot;
     }
 
-    /** Of the whole file, in bytes. */
+    /** Returns the size of the whole file in bytes. */
     public long size() {
         return size;
     }
 
-    /** How many bytes are here: where the next chunk must begin. */
+    /** Returns the number of bytes received, which is the offset at which the next chunk must start. */
     public long received() {
         return received;
     }
@@ -72,9 +73,9 @@ public final class SnapshotReceiver {
     }
 
     /**
-     * Syncs the complete file and verifies all of it.
+     * Syncs and verifies the complete file.
      *
-     * @throws CorruptException if it is damaged, or not the snapshot that was announced; the file is gone then
+     * @throws CorruptException if the file is corrupt or is not the announced snapshot; the file is then deleted
      */
     public void finish() throws IOException {
         checkState(isComplete(), "only %s of %s bytes are here", received, size);
@@ -92,7 +93,7 @@ public final class SnapshotReceiver {
         verified = true;
     }
 
-    /** Gives the verified file the name that counts, unless it has it; it is durable then. */
+    /** Durably renames the verified file to its final name, unless that has already been done. */
     public void install() throws IOException {
         checkState(verified, "%s is not verified", partial());
         if (!installed) {
@@ -102,7 +103,7 @@ public final class SnapshotReceiver {
         }
     }
 
-    /** Gives up and deletes the file. */
+    /** Aborts the transfer and deletes the file. */
     public void abort() throws IOException {
         if (!verified) {
             file.close();

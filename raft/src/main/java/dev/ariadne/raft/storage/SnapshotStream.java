@@ -8,7 +8,7 @@ import dev.ariadne.raft.storage.SnapshotFormat.Trailer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** A snapshot as what its file would hold, part by part, for who wants to keep it elsewhere. */
+/** Produces the bytes of a snapshot file frame by frame, for callers that store a snapshot elsewhere. */
 public final class SnapshotStream implements Iterator<Bytes> {
     private final long clusterId;
     private final Snapshot snapshot;
@@ -16,14 +16,14 @@ public final class SnapshotStream implements Iterator<Bytes> {
     private final Iterator<Bytes> pieces;
     private final ByteWriter out = new ByteWriter();
 
-    /** How much there was so far. */
+    /** The number of bytes produced so far. */
     private long end;
 
     private long piecesSoFar;
     private long bytesSoFar;
     private boolean complete;
 
-    /** @param pieces the contents as the state machine gives them */
+    /** @param pieces the contents of the snapshot, from the state machine */
     public SnapshotStream(long clusterId, Snapshot snapshot, Iterator<Bytes> pieces) {
         this.clusterId = clusterId;
         this.snapshot = snapshot;

@@ -9,9 +9,11 @@ import dev.ariadne.raft.storage.SnapshotFormat.Trailer;
 import java.io.IOException;
 
 /**
- * Writes a snapshot file piece by piece, so that appends to the log can come between. The file counts once {@link #commit}
- * returns. After a {@link DiskFullException} it can only be aborted; after any other exception nothing may be tried again, and
- * the node has to stop.
+ * Writes a snapshot file piece by piece, so that log appends can be interleaved. The snapshot takes effect when
+ * {@link #commit} returns.
+ *
+ * <p>After a {@link DiskFullException}, the caller can only abort. After any other exception, nothing may be retried
+ * and the node must stop.
  */
 public final class SnapshotWriter {
     private final Disk disk;
@@ -34,9 +36,9 @@ public final class SnapshotWriter {
     }
 
     /**
-     * Begins the file, under a temporary name. Only one writer may be at work on a snapshot.
+     * Creates the file under a temporary name. There must be at most one writer for each snapshot.
      *
-     * @throws DiskFullException if there is no room; there is no file then
+     * @throws DiskFullException if the disk is full; no file is left behind
      */
     public static SnapshotWriter create(Disk disk, long clusterId, Snapshot snapshot) throws IOException {
         SnapshotWriter writer = new SnapshotWriter(disk, clusterId, snapshot);
@@ -59,7 +61,7 @@ public final class SnapshotWriter {
         bytes += piece.length();
     }
 
-    /** Finishes the file and gives it the name that counts; it is durable then. */
+    /** Completes the file and renames it to its final name. The snapshot is durable when this method returns. */
     public void commit() throws IOException {
         FrameFormat.begin(out);
         SnapshotFormat.write(out, new Trailer(pieces, bytes));
@@ -70,7 +72,7 @@ public final class SnapshotWriter {
         disk.syncDirectory();
     }
 
-    /** Gives up and deletes the file. */
+    /** Aborts the snapshot and deletes the file. */
     public void abort() throws IOException {
         file.close();
         disk.delete(temporary());

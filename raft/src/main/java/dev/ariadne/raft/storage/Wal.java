@@ -16,23 +16,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log: entries and hard states of one replica in one sequence of synced frames. What a method was given is
- * durable once it returns.
+ * The write-ahead log, which stores the entries and hard states of one node as a sequence of synced frames. Data passed
+ * to a method is durable when the method returns.
  *
- * <p>After recovery the log goes on in the last segment, which recovery has written anew, rather than in a fresh one: a node that
- * keeps restarting does not pile up segments.
+ * <p>After recovery, the log appends to the last segment, which recovery has rewritten, instead of starting a new one.
+ * A node in a restart loop therefore does not accumulate segments.
  *
- * <p>After an exception from the disk nothing is known about the last frame, and trying again would not tell: after a failed
- * sync a system may drop what it could not write and call the next sync a success. So the log is dead then, and every further
- * call throws. Only a lack of room is different: what was begun is undone, durably, the log is as it was before the call, and the
- * same may be tried again.
+ * <p>After an I/O error, the state of the last frame is unknown. A retry would not help, because after a failed sync
+ * the operating system may drop the unwritten data and report success for the next sync. The log therefore fails
+ * permanently, and every further call throws. A full disk is the only exception: the partial write is undone durably,
+ * the log is unchanged, and the call may be retried.
  */
 public final class Wal implements Closeable {
     private final Disk disk;
     private final Identity identity;
     private final WalOptions options;
 
-    /** The segments on the disk, oldest first, the last one being appended to. Invariant: consecutive, not empty. */
+    /** The segments, oldest first. Appends go to the last one. Invariant: not empty, and numbered consecutively. */
     private final List<Segment> segments;
 
     private final ByteWriter out = new ByteWriter(4096);
@@ -40,21 +40,23 @@ public final class Wal implements Closeable {
     private DiskFile file;
     private FrameFormat format;
 
-    /** Size of the last segment. Invariant: all of it is synced frames. */
+    /** The size of the last segment. Invariant: the segment contains only synced frames. */
     private long end;
 
-    /** Invariant: term and vote are durable; commit may be ahead of the disk, and never of the log. */
+    /**
+     * Invariant: the term and the vote are durable. The commit index may be ahead of the disk, but never of the log.
+     */
     private HardState state;
 
     private EntryId last;
 
-    /** No entry behind this one changes the membership. */
+    /** No entry after this index changes the membership. */
     private long lastChange;
 
-    /** Why the log is dead. */
+    /** The error that made the log unusable, or null. */
     private @Nullable Throwable failure;
 
-    /** Goes on after a replay whose last segment has been written anew without its torn end. */
+    /** Opens the log after a replay. Recovery must have rewritten the last segment without its torn tail. */
     Wal(Disk disk, WalOptions options, Replay replay) throws IOException {
         this.disk = disk;
         this.options = options;
@@ -69,14 +71,17 @@ public final class Wal implements Closeable {
         format = SegmentHeader.dataFormat(identity, current.sequence());
     }
 
-    /** Whether a replica whose state was {@code old} may come to {@code next}: neither term nor commit falls, no vote changes. */
+    /**
+     * Whether {@code next} may follow {@code old}: the term and commit index never decrease, and a vote is final within
+     * its term.
+     */
     static boolean maySucceed(HardState old, HardState next) {
         boolean voteStands =
                 next.term() > old.term() || old.vote() == null || old.vote().equals(next.vote());
         return next.term() >= old.term() && voteStands && next.commit() >= old.commit();
     }
 
-    /** The hard state that the next recovery finds, or one that differs from it in a lower commit only. */
+    /** Returns the hard state. The next recovery finds the same state, except that its commit index may be lower. */
     public HardState state() {
         return state;
     }
@@ -87,14 +92,17 @@ public final class Wal implements Closeable {
     }
 
     /**
-     * Adds entries, the first of which overwrites the one of its index and all behind it, and makes them and the state durable,
-     * both or neither. A state that is new in its commit alone is not worth a sync, and rides with the next frame, unless it commits a
-     * change of the membership: those who forget that ask for the votes of members that may be gone by now.
+     * Appends entries and makes them durable atomically with the hard state. Existing entries from the first new index
+     * on are overwritten.
      *
-     * @param next the state after the entries are appended, or null if it is the same
-     * @param entries of consecutive indexes; none is at or below the commit index
-     * @throws IllegalArgumentException if they cannot follow what is here; nothing has changed then
-     * @throws DiskFullException if there is no room; nothing has changed then
+     * <p>If only the commit index changed, it is written with the next frame to save a sync. The exception is a commit
+     * index that commits a membership change. A node that lost such an update would request votes from members that may
+     * no longer exist.
+     *
+     * @param next the hard state after the append, or null if it has not changed
+     * @param entries entries with consecutive indexes, all above the commit index
+     * @throws IllegalArgumentException if the arguments are inconsistent with the log; the log is unchanged
+     * @throws DiskFullException if the disk is full; the log is unchanged
      */
     public void append(@Nullable HardState next, List<Entry> entries) throws IOException {
         requireAlive();
@@ -116,11 +124,11 @@ public final class Wal implements Closeable {
     }
 
     /**
-     * Empties the log, which is committed up to {@code snapshot} and goes on after it: the leader has sent the state up to there
-     * instead of entries. The snapshot must be durable by now, and a state with its commit index comes after this call. Files are
-     * left to {@link #compact}.
+     * Empties the log after the leader has sent a snapshot. The log is then committed up to {@code snapshot} and
+     * continues after it. The snapshot must already be durable, and a hard state with its commit index must be appended
+     * only after this call. {@link #compact} deletes the obsolete files.
      *
-     * @throws DiskFullException if there is no room; nothing has changed then
+     * @throws DiskFullException if the disk is full; the log is unchanged
      */
     public void reset(EntryId snapshot) throws IOException {
         requireAlive();
@@ -133,9 +141,10 @@ public final class Wal implements Closeable {
     }
 
     /**
-     * Deletes the segments that hold nothing behind {@code index}. Power failure may bring some of them back, which does no harm.
+     * Deletes the segments that contain no entry after {@code index}. A power failure may bring some of them back,
+     * which is harmless.
      *
-     * @param index at most that of the newest durable snapshot, or entries are lost
+     * @param index must not exceed the index of the newest durable snapshot, or entries are lost
      */
     public void compact(long index) throws IOException {
         requireAlive();
@@ -170,14 +179,14 @@ public final class Wal implements Closeable {
             WholeTransfer.write(file, end, out.written());
         } catch (DiskFullException e) {
             file.truncate(end);
-            file.sync(); // or sectors of what was begun here could come back among those of what follows
+            file.sync(); // otherwise a power failure could mix sectors of this write with those of the next
             throw e;
         }
         file.sync();
         end += out.length();
     }
 
-    /** Begins a segment, which counts once it and its name are durable; nothing is written to it before. */
+    /** Starts a new segment. No entry is written to it until its header and its name are durable. */
     private void roll(SegmentHeader header) throws IOException {
         Segment next = new Segment(current().sequence() + 1, header.before());
         ByteWriter frame = header.toFrame(next.sequence());
@@ -217,7 +226,7 @@ public final class Wal implements Closeable {
         }
         long start = entries.get(0).index();
         checkArgument(start > state.commit(), "entry %s cannot be overwritten, %s is committed", start, state.commit());
-        // the term before an overwritten entry is not known here
+        // The term of the entry before an overwritten one is not known here.
         EntryId previous = start <= last.index() ? new EntryId(0, start - 1) : last;
         for (Entry entry : entries) {
             boolean follows = entry.index() == previous.index() + 1 && entry.term() >= previous.term();

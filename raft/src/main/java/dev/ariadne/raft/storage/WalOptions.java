@@ -3,14 +3,14 @@ package dev.ariadne.raft.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How a {@link Wal} is laid out.
+ * Options for a {@link Wal}.
  *
- * @param segmentBytes a segment that has reached this size is followed by a new one; it exceeds it by one append at most
+ * @param segmentBytes the size at which a new segment is started; a segment exceeds it by at most one append
  */
 public record WalOptions(long segmentBytes) {
     public static final WalOptions DEFAULT = new WalOptions(16 << 20);
 
     public WalOptions {
-        checkArgument(segmentBytes > 0, "segments cannot have %s bytes", segmentBytes);
+        checkArgument(segmentBytes > 0, "segmentBytes is %s, but must be positive", segmentBytes);
     }
 }

@@ -4,7 +4,7 @@ import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Files read and written in one go. */
+/** Reads and writes whole files. */
 final class WholeFile {
     private static final int SIZE_MAX = Integer.MAX_VALUE - 8;
 
@@ -26,8 +26,8 @@ final class WholeFile {
     }
 
     /**
-     * Puts a file with these contents, already synced, in the place of the name, whether or not it was taken. It stays there
-     * once the caller has synced the directory; until then power failure may bring back what was there before.
+     * Atomically creates or replaces a file with synced contents. The change is durable only after the caller has
+     * synced the directory. Until then, a power failure may restore the previous state.
      */
     static void replace(Disk disk, String name, ByteBuffer contents) throws IOException {
         String temporary = name + FileNames.TEMPORARY;

@@ -4,11 +4,14 @@ import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads and writes that go on where a disk stops half way, as it may. */
+/** Repeats short reads and writes until the whole buffer has been transferred. */
 final class WholeTransfer {
     private WholeTransfer() {}
 
-    /** Fills the buffer from {@code position} on; returns how many bytes there were, fewer only at the end of the file. */
+    /**
+     * Fills the buffer from {@code position}. Returns the number of bytes read, which is smaller only at the end of the
+     * file.
+     */
     static int read(DiskFile file, long position, ByteBuffer into) throws IOException {
         int done = 0;
         while (into.hasRemaining()) {
@@ -21,7 +24,7 @@ final class WholeTransfer {
         return done;
     }
 
-    /** Writes all that remains in the buffer. After an exception some of it may be there. */
+    /** Writes all remaining bytes of the buffer. After an exception, some of them may have been written. */
     static void write(DiskFile file, long position, ByteBuffer from) throws IOException {
         for (long at = position; from.hasRemaining(); ) {
             int bytes = file.write(at, from);

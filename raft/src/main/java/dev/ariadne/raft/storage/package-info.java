@@ -1,38 +1,41 @@
 /**
- * What survives a crash: one write-ahead log for entries and hard states, and snapshot files, on a
- * {@link dev.ariadne.raft.storage.Disk}.
+ * Durable storage on a {@link dev.ariadne.raft.storage.Disk}: a write-ahead log for entries and hard states, and
+ * snapshot files.
  *
- * <p>A disk holds
+ * <p>A disk contains:
  *
  * <ul>
- *   <li>{@code wal-<sequence>}: segments of the log, numbered without gaps; the header of each names the replica. The first
- *       one makes a disk formatted, with a single rename, so that no crash leaves it half done. There is no other file for the
- *       identity, and the first members are entries like all others;
- *   <li>{@code snapshot-<index>-<term>}: complete snapshots, of which the newest counts;
- *   <li>{@code *.tmp} and {@code *.part}: files not finished yet, which recovery deletes.
+ *   <li>{@code wal-<sequence>}: the log segments, numbered without gaps. Each header identifies the node. Formatting
+ *       creates the first segment with a single rename, so a crash cannot leave a disk half formatted. There is no
+ *       separate identity file, and the initial members are stored as ordinary entries.
+ *   <li>{@code snapshot-<index>-<term>}: complete snapshots. Recovery uses the newest.
+ *   <li>{@code *.tmp} and {@code *.part}: incomplete files, which recovery deletes.
  * </ul>
  *
- * Numbers in names have sixteen hexadecimal digits.
+ * Numbers in file names have 16 hexadecimal digits.
  *
- * <p>The paper (§5.6, §7) asks for persistence and leaves the how open. Four rules carry this package:
+ * <p>The paper (§5.6, §7) requires persistence but does not specify it. This package follows four rules:
  *
  * <ol>
- *   <li>A file gets the name that counts only after its contents were synced, and counts only after the directory was.
- *   <li>The log is written in frames, one for each append, each synced before the next is written. So power failure can spoil
- *       one frame at most, the last, and leaves the end of some sector of it unwritten, that is zero or missing; any other damage
- *       is refused, never skipped or cut.
- *   <li>After a failed write or sync nothing is tried again: the log is dead, and the node starts anew from what it recovers. Only
- *       where there was no room for a write, and before any sync, is it undone and may be tried again.
- *   <li>Recovery does not trust the page cache: it writes the last segment and the newest snapshot anew and syncs them before
- *       it reports what they say. Power may fail at any point of it, and the next recovery finds the same.
+ *   <li>A file gets its final name only after its contents are synced, and is relied on only after the directory is
+ *       synced.
+ *   <li>Each append is one frame, which is synced before the next is written. A power failure can therefore tear only
+ *       the last frame, and leaves the end of one of its sectors zero or missing. Recovery rejects any other
+ *       corruption, and never skips or truncates it.
+ *   <li>A failed write or sync is never retried. The log becomes unusable, and the node must restart and recover. The
+ *       only exception is a write that fails on a full disk before any sync, which is undone and may be retried.
+ *   <li>Recovery does not trust the page cache. It rewrites and syncs the last segment and the newest snapshot before
+ *       it returns their contents. If power fails during recovery, the next recovery finds the same state.
  * </ol>
  *
- * They take a disk for one that writes a sector of 512 bytes from its beginning on, and a file system that shows zeros where nothing was
- * written; one that may show old contents instead (ext4 with {@code data=writeback}) has recovery refuse what it could have cut.
+ * These rules assume that a disk writes each 512-byte sector from its start, and that the file system returns zeros for
+ * data that was never written. On a file system that can expose stale data instead (ext4 with {@code data=writeback}),
+ * recovery may reject a torn frame that it could have truncated.
  *
- * <p>What these rules cannot do: tell a last frame that lost a sector, or has one that ends in a zero and is damaged, from one that
- * was never synced, and notice that the last segment vanished as a whole. Both need the other replicas' logs. Nor can
- * they repair: a replica whose disk is refused is wiped, formatted under a new incarnation, and added again in place of the old one.
+ * <p>There are limits. A synced last frame that lost a sector, or that is corrupt and has a sector ending in zero, is
+ * indistinguishable from a frame that was never synced. The loss of the whole last segment also goes unnoticed.
+ * Detecting either requires the logs of other nodes. Recovery does not repair corruption: a node whose disk is rejected
+ * must be wiped, formatted with a new incarnation, and added in place of the old member.
  */
 @NullMarked
 package dev.ariadne.raft.storage;

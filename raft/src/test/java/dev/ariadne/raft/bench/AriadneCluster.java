@@ -27,7 +27,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Three {@link RaftNode}s with their loops, write-ahead logs and snapshots as in production; disks and wires are memory. */
+/**
+ * Three {@link RaftNode}s with production loops, write-ahead logs and snapshots, and with in-memory disks and network.
+ */
 final class AriadneCluster implements ClosedLoop.Cluster {
     private static final Bytes DATA = Bytes.wrap(new byte[128]);
 
@@ -62,7 +64,7 @@ final class AriadneCluster implements ClosedLoop.Cluster {
     private void deliver(Message message) {
         Replica to = replicas.get((int) message.to().value() - 1);
         if (!to.loop.offer(now -> to.node.receive(now, message))) {
-            load.failed(new IllegalStateException("no room for " + message));
+            load.failed(new IllegalStateException("the input queue is full: " + message));
         }
     }
 
@@ -72,7 +74,7 @@ final class AriadneCluster implements ClosedLoop.Cluster {
         private final @Nullable ThreadWorkers threads;
         private final RaftNode node;
 
-        /** What this replica has proposed and not applied yet. */
+        /** The entries that this node has proposed but not applied yet. */
         private final Queue<EntryId> waiting = new ArrayDeque<>();
 
         private long applied;
@@ -103,7 +105,7 @@ final class AriadneCluster implements ClosedLoop.Cluster {
                 }
             });
             if (!queued) {
-                load.failed(new IllegalStateException("no room for a proposal"));
+                load.failed(new IllegalStateException("the input queue is full"));
             }
         }
 
@@ -137,7 +139,7 @@ final class AriadneCluster implements ClosedLoop.Cluster {
 
         @Override
         public void stop(String reason) {
-            // its proposals have no one who waits
+            // There are no waiting callers to fail.
         }
 
         @Override

@@ -5,14 +5,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A load that keeps a number of proposals open: whenever one is committed, the next is made at once, on the thread that said so. */
+/**
+ * A closed-loop load with a fixed number of outstanding proposals. Each commit immediately triggers the next proposal,
+ * on the thread that reported the commit.
+ */
 final class ClosedLoop {
-    /** Commits waited for in one go. */
+    /** The number of commits that one benchmark invocation waits for. */
     static final int CHUNK = 1 << 10;
 
     /** A replicated log under load. */
     interface Cluster extends AutoCloseable {
-        /** Proposes an entry to the leader, from any thread; the loop hears when it is committed and applied there. */
+        /** Proposes an entry to the leader, from any thread. The loop is notified when the leader has applied it. */
         void propose();
 
         @Override
@@ -22,7 +25,7 @@ final class ClosedLoop {
     private final Semaphore chunks = new Semaphore(0);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Only the leader's thread counts. */
+    /** Accessed only by the leader's thread. */
     private int committed;
 
     private volatile boolean open = true;
@@ -43,12 +46,12 @@ final class ClosedLoop {
         }
     }
 
-    /** A proposal was lost, which the cluster must not do here. */
+    /** Reports a lost proposal, which must not happen in a benchmark. */
     void failed(Throwable why) {
         failure.compareAndSet(null, why);
     }
 
-    /** Forgets what was committed while nobody measured. */
+    /** Discards the commits that happened between measurements. */
     void forget() {
         chunks.drainPermits();
     }

@@ -33,8 +33,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Proposals through the core alone: three voters on one thread, storage that is done at once, messages handed over as they are. A
- * proposal counts when all three have applied it.
+ * Measures proposals through the core only: three voters on one thread, with instant storage and without message
+ * encoding. A proposal counts when all three nodes have applied it.
  */
 @State(Scope.Thread)
 @Fork(
@@ -45,10 +45,10 @@ import org.openjdk.jmh.annotations.Warmup;
 public class CoreBenchmark {
     private static final int PROPOSALS = 1 << 10;
 
-    /** Entries that a log holds before its older half is forgotten. */
+    /** The log length at which its older half is compacted. */
     private static final int LOG_ENTRIES_MAX = 1 << 14;
 
-    /** A core with what its owner has to give it. */
+    /** A core with its log. */
     private static final class Replica {
         final NodeId id;
         final Configuration configuration;
@@ -90,7 +90,7 @@ public class CoreBenchmark {
         }
     }
 
-    /** How many proposals are made in one call. */
+    /** The number of proposals per batch. */
     @Param({"1", "16", "256"})
     int batch;
 
@@ -110,14 +110,14 @@ public class CoreBenchmark {
         settle();
     }
 
-    /** A batch is proposed in one call. Returns the index up to which all have applied the log. */
+    /** Proposes each batch in one call. Returns the index up to which all nodes have applied the log. */
     @Benchmark
     @OperationsPerInvocation(PROPOSALS)
     public long together() {
         return commit(() -> verify(leader().propose(proposals) instanceof Accepted, "refused"));
     }
 
-    /** Each proposal of a batch is a call, as when clients come one by one. */
+    /** Proposes each entry of a batch in a separate call, as for independent clients. */
     @Benchmark
     @OperationsPerInvocation(PROPOSALS)
     public long oneByOne() {

@@ -11,7 +11,10 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
-/** Operations per second of processor time that the whole process took, garbage collection included: what others run meanwhile matters less. */
+/**
+ * Reports operations per second of process CPU time, including garbage collection. This is less sensitive to other load
+ * on the computer than wall-clock throughput.
+ */
 public final class CpuProfiler implements InternalProfiler {
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

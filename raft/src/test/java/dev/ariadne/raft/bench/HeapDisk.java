@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that costs little more than copying: pages in memory, those of deleted files being used again. */
+/** An in-memory disk that costs little more than copying. It reuses the pages of deleted files. */
 final class HeapDisk implements Disk {
     private static final int PAGE_BYTES = 1 << 16;
 

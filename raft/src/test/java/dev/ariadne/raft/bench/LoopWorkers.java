@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Lets an actor work on the loop itself, between two flushes, for disks that never make it wait. */
+/** Runs actors on the loop itself, between flushes. Suitable for disks that never block. */
 final class LoopWorkers implements Workers {
-    /** Does what has queued up for one actor and gives the answers. */
+    /** Runs the queued jobs of one actor and delivers the results. */
     private interface Actor {
         boolean work();
     }
@@ -32,7 +32,7 @@ final class LoopWorkers implements Workers {
         return jobs::add;
     }
 
-    /** Returns whether there was anything to do. */
+    /** Returns whether any job was run. */
     boolean work() {
         boolean any = false;
         for (Actor actor : actors) {

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Three MicroRaft nodes with their own configuration and executors and without any storage; wires are memory. */
+/** Three MicroRaft nodes with their default configuration and executors, no storage, and an in-memory network. */
 final class MicroRaftCluster implements ClosedLoop.Cluster {
     private static final byte[] DATA = new byte[128];
 
@@ -82,7 +82,7 @@ final class MicroRaftCluster implements ClosedLoop.Cluster {
         }
     }
 
-    /** Applies as little as its counterpart. */
+    /** Does as little work as the state machine of {@link AriadneCluster}. */
     private static final class Counter implements StateMachine {
         private long applied;
 

@@ -13,7 +13,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Proposals through three running nodes, each on its own thread, in a closed loop: ours, and those of MicroRaft beside them. */
+/**
+ * Measures proposals through three running nodes, each on its own thread, in a closed loop, for Ariadne and MicroRaft.
+ */
 @Fork(
         value = 1,
         jvmArgsPrepend = {"-Xms2g", "-Xmx2g"})
@@ -24,14 +26,14 @@ public class NodeBenchmark {
     public enum Storage {
         /** On the loop of its node. */
         LOOP,
-        /** On a thread of its own. */
+        /** On a separate thread. */
         THREAD
     }
 
-    /** A closed loop, which runs for as long as its nodes do. */
+    /** A closed-loop load that runs for the lifetime of its cluster. */
     @State(Scope.Benchmark)
     public abstract static class Load {
-        /** How many proposals are open. */
+        /** The number of outstanding proposals. */
         @Param({"1", "64", "1024"})
         int open;
 
@@ -58,7 +60,7 @@ public class NodeBenchmark {
         }
     }
 
-    /** Three of ours. */
+    /** The load on three Ariadne nodes. */
     public static class Ariadne extends Load {
         @Param
         Storage storage;
@@ -69,7 +71,7 @@ public class NodeBenchmark {
         }
     }
 
-    /** Three of theirs. */
+    /** The load on three MicroRaft nodes. */
     public static class MicroRaft extends Load {
         @Override
         ClosedLoop.Cluster cluster() {

@@ -1,6 +1,6 @@
 /**
- * How fast the core and the node are. Benchmarks are compiled with the tests and run by hand; {@code docs/raft.md} says how, and
- * {@code results.tsv} what came of it.
+ * JMH benchmarks of the core and the node. They are compiled with the tests and run manually as described in
+ * {@code docs/raft.md}. {@code results.tsv} contains the results.
  */
 @NullMarked
 package dev.ariadne.raft.bench;

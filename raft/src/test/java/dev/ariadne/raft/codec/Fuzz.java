@@ -13,16 +13,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a parser with what is almost valid. Of each input it demands that it is accepted, or refused with the exception that is
- * declared for it and one line; and that neither time nor memory gets out of hand. There are 3,000 inputs, or as many as
- * {@code -Dfuzz.inputs=1000000} says; input {@code i} is the same in every run.
+ * Fuzzes a parser with nearly valid inputs. The parser must either accept each input or reject it with its declared
+ * exception and a one-line message, within limits on time and memory. There are 3,000 inputs by default; use for
+ * example {@code -Dfuzz.inputs=1000000} for more. Input {@code i} is the same in every run.
  */
 public final class Fuzz {
     public static final int INPUTS = Integer.getInteger("fuzz.inputs", 3_000);
 
     private static final int INPUTS_DEFAULT = 3_000;
 
-    /** A pause of the machine may be long; what hangs, hangs for ever. */
+    /** Generous, because the test process may be paused for a long time, whereas a real hang never ends. */
     private static final long NANOS_MAX = 10_000_000_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -32,24 +32,24 @@ public final class Fuzz {
     private final long bytesBase;
     private final long bytesEach;
 
-    /** A parser, or whatever takes an input. */
+    /** The code under test. */
     @FunctionalInterface
     public interface Parser<T> {
         void parse(T input) throws Exception;
     }
 
-    /** Makes an input. */
+    /** Generates an input. */
     @FunctionalInterface
     public interface Source<T> {
         T next(RandomGenerator random) throws Exception;
     }
 
     /**
-     * A campaign.
+     * Creates a fuzz run.
      *
-     * @param declared what the parser throws at what it refuses, and nothing else
-     * @param bytesBase so much memory an input may take
-     * @param bytesEach and so much for each of its bytes
+     * @param declared the only exception type that the parser may throw
+     * @param bytesBase the memory that the parser may allocate for any input
+     * @param bytesEach the additional memory that it may allocate per input byte
      */
     public Fuzz(String name, Class<? extends Exception> declared, long bytesBase, long bytesEach) {
         this.name = name;
@@ -58,7 +58,10 @@ public final class Fuzz {
         this.bytesEach = bytesEach;
     }
 
-    /** Mutates valid inputs, of which every other one is then sealed, so that it gets past the checksums. */
+    /**
+     * Mutates valid inputs. About half of them are then sealed with correct checksums, to reach the code behind the
+     * checks.
+     */
     public void run(List<byte[]> valid, UnaryOperator<byte[]> seal, Parser<byte[]> parser) throws Exception {
         Source<byte[]> source = random -> {
             byte[] mutated = new Mutator(random).mutate(valid);
@@ -72,7 +75,7 @@ public final class Fuzz {
                 input -> HexFormat.of().formatHex(input));
     }
 
-    /** As many inputs as it is told. */
+    /** Runs the given number of inputs from a source. */
     public <T> void run(
             int inputs, Source<T> source, ToLongFunction<T> size, Parser<T> parser, Function<T, String> show)
             throws Exception {
@@ -89,7 +92,7 @@ public final class Fuzz {
             Cost cost = run.cost();
             long bytesMax = bytesBase + bytesEach * size.applyAsLong(input);
             if (cost.bytes() > bytesMax || cost.nanos() > NANOS_MAX) {
-                cost = parse(parser, input).cost(); // the first time, classes may have been loaded
+                cost = parse(parser, input).cost(); // the first run may have loaded classes
             }
             if (cost.bytes() > bytesMax || cost.nanos() > NANOS_MAX) {
                 throw new AssertionError(at(i) + " takes " + cost + ": " + show.apply(input));
@@ -103,7 +106,7 @@ public final class Fuzz {
         }
     }
 
-    /** What an input has cost. */
+    /** The memory and time used for one input. */
     private record Cost(long bytes, long nanos) {}
 
     private record Run(@Nullable Throwable refusal, Cost cost) {}
@@ -132,7 +135,7 @@ public final class Fuzz {
         return "fuzz " + name + ", input " + i;
     }
 
-    /** For parsers without checksums. */
+    /** The seal function for parsers without checksums. */
     public static byte[] unsealed(byte[] input) {
         return Arrays.copyOf(input, input.length);
     }

@@ -33,7 +33,7 @@ class MessageCodecTest {
     static final long CLUSTER = 0x1234_5678_9abcL;
 
     @Property(seed = "1")
-    void every_kind_comes_back_as_it_was(@ForAll long seed) throws Exception {
+    void every_message_kind_survives_a_round_trip(@ForAll long seed) throws Exception {
         for (Message message : oneOfEachKind(new Random(seed))) {
             byte[] frame = MessageCodec.encode(CLUSTER, message);
             assertThat(MessageCodec.decode(CLUSTER, frame)).isEqualTo(message);
@@ -46,7 +46,7 @@ class MessageCodecTest {
     }
 
     @Property(seed = "2", tries = 20)
-    void no_damaged_byte_gets_through(@ForAll long seed) throws Exception {
+    void any_corrupt_byte_or_wrong_length_is_rejected(@ForAll long seed) throws Exception {
         RandomGenerator random = new Random(seed);
         for (Message message : oneOfEachKind(random)) {
             byte[] frame = MessageCodec.encode(CLUSTER, message);
@@ -60,9 +60,9 @@ class MessageCodecTest {
         }
     }
 
-    /** A checksum is no proof of sense: a peer may have a bug, or mean harm. */
+    /** A correct checksum does not make a frame valid: the peer may be buggy or malicious. */
     @Property(seed = "3", tries = 20)
-    void nonsense_with_a_right_checksum_is_refused_or_makes_sense_after_all(@ForAll long seed) throws Exception {
+    void mutated_frame_with_a_correct_checksum_is_rejected_or_decodes_canonically(@ForAll long seed) throws Exception {
         RandomGenerator random = new Random(seed);
         for (Message message : oneOfEachKind(random)) {
             byte[] frame = MessageCodec.encode(CLUSTER, message);
@@ -83,20 +83,21 @@ class MessageCodecTest {
     }
 
     @Test
-    void a_frame_of_another_cluster_is_refused() {
+    void frame_from_another_cluster_is_rejected() {
         byte[] frame = MessageCodec.encode(7, new Message.HeartbeatResponse(NodeId.of(1), NodeId.of(2), 3, 0, 0));
-        assertThatThrownBy(() -> MessageCodec.decode(8, frame)).hasMessage("a frame of cluster 7 came to cluster 8");
+        assertThatThrownBy(() -> MessageCodec.decode(8, frame))
+                .hasMessage("a frame from cluster 7 was received by cluster 8");
     }
 
     @Test
-    void errors_say_what_and_where() {
+    void errors_name_the_problem_and_its_position() {
         byte[] frame = MessageCodec.encode(7, new Message.HeartbeatResponse(NodeId.of(1), NodeId.of(2), 3, 0, 0));
         byte[] version = frame.clone();
         version[3] = 9;
-        assertThatThrownBy(() -> MessageCodec.decode(7, version)).hasMessage("a frame has version 9, not 1");
+        assertThatThrownBy(() -> MessageCodec.decode(7, version)).hasMessage("unsupported frame version 9, expected 1");
         byte[] kind = frame.clone();
         kind[20] = 77;
-        assertThatThrownBy(() -> MessageCodec.decode(7, seal(kind))).hasMessage("a message cannot be of kind 77");
+        assertThatThrownBy(() -> MessageCodec.decode(7, seal(kind))).hasMessage("unknown message kind 77");
         byte[] nobody = frame.clone();
         nobody[28] = 0;
         assertThatThrownBy(() -> MessageCodec.decode(7, seal(nobody))).hasMessage("node id at byte 21 cannot be 0");
@@ -104,22 +105,22 @@ class MessageCodecTest {
     }
 
     @Test
-    void a_chunk_beyond_its_file_is_refused() {
+    void chunk_beyond_the_end_of_its_file_is_rejected() {
         Snapshot snapshot = new Snapshot(new EntryId(1, 1), Configuration.of(1));
         byte[] frame = MessageCodec.encode(
                 7, new Message.SnapshotChunk(NodeId.of(1), NodeId.of(2), 3, snapshot, 3, 6, Bytes.utf8("four")));
         assertThatThrownBy(() -> MessageCodec.decode(7, frame))
-                .hasMessage("a chunk of 4 bytes at 3 is beyond the file's 6");
+                .hasMessage("a chunk of 4 bytes at offset 3 extends beyond the file size 6");
     }
 
     @Test
-    void a_frame_is_bounded_on_both_sides() {
+    void frame_size_is_limited_when_encoding_and_decoding() {
         Bytes data = Bytes.wrap(new byte[MessageCodec.FRAME_BYTES_MAX]);
         Message message = new Message.AppendEntries(
                 NodeId.of(1), NodeId.of(2), 3, EntryId.ZERO, List.of(Entry.normal(1, 1, data)), 0);
         assertThatThrownBy(() -> MessageCodec.encode(7, message)).isInstanceOf(IllegalArgumentException.class);
         byte[] prefix = {'A', 'R', 0, 1, 0x7f, -1, -1, -1};
-        assertThatThrownBy(() -> MessageCodec.frameBytes(prefix)).hasMessage("a frame cannot have length 2147483647");
+        assertThatThrownBy(() -> MessageCodec.frameBytes(prefix)).hasMessage("invalid frame length 2147483647");
         assertThatThrownBy(() -> MessageCodec.decode(7, ByteBuffer.allocate(MessageCodec.FRAME_BYTES_MAX + 1)))
                 .isInstanceOf(CodecException.class);
     }
@@ -130,7 +131,7 @@ class MessageCodecTest {
                 .satisfies(e -> assertThat(e).message().doesNotContain("\n"));
     }
 
-    /** The frame with its length and checksum put right. */
+    /** Corrects the length and the checksum of a frame. */
     static byte[] seal(byte[] frame) {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         buffer.putInt(4, frame.length - 20);
@@ -141,7 +142,7 @@ class MessageCodecTest {
         return frame;
     }
 
-    /** Walks the sealed type, so that a kind without a codec fails these tests. */
+    /** Iterates over the sealed type, so that a message kind without a codec fails these tests. */
     static List<Message> oneOfEachKind(RandomGenerator random) throws Exception {
         List<Message> messages = new ArrayList<>();
         for (Class<?> kind : Message.class.getPermittedSubclasses()) {
@@ -186,7 +187,7 @@ class MessageCodecTest {
             Configuration configuration = Configurations.random(random, 6);
             return new Snapshot(new EntryId(natural(random), natural(random)), configuration);
         }
-        throw new AssertionError("how does one make a " + component + "?");
+        throw new AssertionError("no generator for " + component + "?");
     }
 
     private static <T> List<T> some(RandomGenerator random, Function<RandomGenerator, T> one) {
@@ -206,7 +207,7 @@ class MessageCodecTest {
         return random.nextBoolean() ? Proposal.of(bytes(random)) : Proposal.of(ConfChanges.random(random));
     }
 
-    /** Small as often as large. */
+    /** Returns small and large numbers equally often. */
     private static long natural(RandomGenerator random) {
         return random.nextLong() >>> (1 + random.nextInt(63));
     }

@@ -24,14 +24,14 @@ class MessageFuzzTest {
     }
 
     @Test
-    void frames_are_read_or_refused() throws Exception {
+    void frames_are_decoded_or_rejected() throws Exception {
         new Fuzz("frames", CodecException.class, 1 << 15, 16).run(frames(), MessageFuzzTest::seal, frame -> {
             Message message = MessageCodec.decode(CLUSTER, frame);
             assertThat(MessageCodec.encode(CLUSTER, message)).isEqualTo(frame);
         });
     }
 
-    /** The opening is put right, too. */
+    /** Also corrects the magic, the version and the cluster ID. */
     private static byte[] seal(byte[] frame) {
         if (frame.length <= HEADER_BYTES) {
             return frame;

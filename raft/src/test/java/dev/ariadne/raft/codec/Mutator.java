@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Makes inputs near valid ones: bits are flipped, bytes cut out, repeated and taken from other inputs, lengths exaggerated. */
+/** Mutates valid inputs by flipping bits, deleting, repeating or splicing bytes, and inserting extreme lengths. */
 public final class Mutator {
-    /** Where lengths, counts and sizes go wrong. */
+    /** Boundary values for lengths, counts and sizes. */
     private static final long[] NUMBERS = {
         0,
         1,
@@ -31,7 +31,7 @@ public final class Mutator {
         this.random = random;
     }
 
-    /** One of these inputs, changed in one to four places. */
+    /** Picks one of the inputs and applies one to four mutations. */
     public byte[] mutate(List<byte[]> valid) {
         byte[] input = valid.get(random.nextInt(valid.size()));
         int changes = 1 + random.nextInt(4);
@@ -67,7 +67,7 @@ public final class Mutator {
         return changed;
     }
 
-    /** With a number of four or eight bytes in some place. */
+    /** Overwrites a random position with a boundary value of four or eight bytes. */
     private byte[] numbered(byte[] input) {
         byte[] changed = input.clone();
         long number = NUMBERS[random.nextInt(NUMBERS.length)] + random.nextInt(3) - 1;
@@ -91,7 +91,7 @@ public final class Mutator {
         return changed;
     }
 
-    /** The beginning, and then some of another input from anywhere. */
+    /** Joins a prefix of the input with a random slice of another input. */
     private byte[] spliced(byte[] input, byte[] other) {
         int kept = random.nextInt(input.length + 1);
         int from = random.nextInt(other.length + 1);

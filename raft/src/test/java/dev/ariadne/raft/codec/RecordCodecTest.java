@@ -21,12 +21,12 @@ class RecordCodecTest {
     private static final Contact EAST = new Contact("east:1", 0);
 
     @Property(seed = "1", tries = 1_000)
-    void a_configuration_comes_back_as_it_was(@ForAll long seed) throws Exception {
+    void configuration_survives_a_round_trip(@ForAll long seed) throws Exception {
         assertComesBack(Configurations.random(new Random(seed), 6));
     }
 
     @Test
-    void a_replica_that_is_to_join_begins_with_nobody_but_no_snapshot_does() throws Exception {
+    void empty_configuration_is_valid_except_in_a_snapshot() throws Exception {
         assertComesBack(Configuration.of());
         ByteWriter out = new ByteWriter();
         RecordCodec.write(out, new Snapshot(new EntryId(1, 5), Configuration.of()));
@@ -36,7 +36,7 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytes_that_are_no_configuration_are_refused() {
+    void malformed_configuration_is_rejected() {
         refused("voters at byte 0 are not in ascending order", new long[][] {{2, 1}, {}, {}, {}}, 0);
         refused("learners at byte 16 are not in ascending order", new long[][] {{1}, {}, {2, 2}, {}}, 0);
         refused("configuration at byte 0: 1 is a learner and a voter", new long[][] {{1}, {}, {1}, {}}, 0);
@@ -47,13 +47,13 @@ class RecordCodecTest {
     // ---- contacts
 
     @Property(seed = "2", tries = 500)
-    void an_address_book_comes_back_as_it_was(@ForAll long seed) throws Exception {
+    void address_book_survives_a_round_trip(@ForAll long seed) throws Exception {
         AddressBook book = addresses(new Random(seed));
         assertThat(RecordCodec.decodeAddressBook(RecordCodec.encode(book))).isEqualTo(book);
     }
 
     @Property(seed = "3", tries = 500)
-    void a_snapshot_comes_back_with_its_addresses(@ForAll long seed) throws Exception {
+    void snapshot_with_addresses_survives_a_round_trip(@ForAll long seed) throws Exception {
         Random random = new Random(seed);
         Snapshot snapshot = new Snapshot(new EntryId(3, 9), Configurations.random(random, 6), addresses(random));
         ByteWriter out = new ByteWriter();
@@ -64,18 +64,18 @@ class RecordCodecTest {
     }
 
     @Test
-    void a_change_without_a_context_brings_no_contacts() throws Exception {
+    void empty_context_decodes_to_an_empty_address_book() throws Exception {
         assertThat(RecordCodec.decodeAddressBook(Bytes.EMPTY)).isEqualTo(AddressBook.EMPTY);
     }
 
     @Test
-    void equal_address_books_are_equal_bytes() {
+    void equal_address_books_encode_to_equal_bytes() {
         assertThat(RecordCodec.encode(AddressBook.of(NodeId.of(2), EAST).with(NodeId.of(1), EAST)))
                 .isEqualTo(RecordCodec.encode(AddressBook.of(NodeId.of(1), EAST).with(NodeId.of(2), EAST)));
     }
 
     @Test
-    void an_address_book_cut_short_at_any_byte_is_refused() {
+    void address_book_truncated_at_any_byte_is_rejected() {
         byte[] whole = RecordCodec.encode(AddressBook.of(NodeId.of(1), EAST).with(NodeId.of(2), EAST))
                 .toByteArray();
         for (int length = 1; length < whole.length; length++) {
@@ -85,7 +85,7 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytes_that_are_no_address_book_are_refused() {
+    void malformed_address_book_is_rejected() {
         refusedBook("contacts at byte 0 cannot be 2", contacts(2, 1));
         refusedBook("contacts at byte 0 cannot be -1", contacts(-1));
         refusedBook("contacts at byte 24 are not in ascending order", contacts(2, 2, 1));
@@ -94,7 +94,7 @@ class RecordCodecTest {
         refusedBook("1 bytes too many from byte 24 on", contacts(1, 1).int8(0));
     }
 
-    /** Up to five contacts; addresses are of any characters. */
+    /** Returns up to five contacts, whose addresses may contain non-ASCII characters. */
     private static AddressBook addresses(Random random) {
         AddressBook book = AddressBook.EMPTY;
         for (int i = random.nextInt(6); i > 0; i--) {
@@ -106,7 +106,7 @@ class RecordCodecTest {
         return book;
     }
 
-    /** Contacts without addresses, and their number as it is claimed to be; each has 20 bytes. */
+    /** Encodes a declared count, followed by contacts with empty addresses of 20 bytes each. */
     private static ByteWriter contacts(int count, long... ids) {
         ByteWriter out = new ByteWriter().int32(count);
         for (long id : ids) {

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The directives of {@code confchange/testdata}: changes to a configuration that is empty at first. */
+/** Runs the directives of {@code confchange/testdata}, which apply changes to an initially empty configuration. */
 final class ConfChangeHandler implements DataDriven.Handler {
     private Configuration configuration = Configuration.of();
 
-    /** The next entry to send to each member: what follows the log as it was when the member was added. */
+    /** The next index of each member, derived from the end of the log when the member was added. */
     private final Map<NodeId, Long> next = new TreeMap<>();
 
-    /** The end of a log that grows with each directive, a refused one included. */
+    /** The last index of a log that grows by one with each directive, even a rejected one. */
     private long lastIndex;
 
     @Override

@@ -5,17 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs scripts in the format of cockroachdb/datadriven. A directive is a line {@code command arg key=value key=(v1, v2)}, then
- * lines of input, then a line {@code ----}, then the expected output. A backslash at its end continues the first line. The output
- * ends with the first blank line; or, if a second {@code ----} begins it, with two such lines, and may then contain blank ones.
- * Between directives, blank lines and lines that begin with {@code #} are skipped.
+ * Runs scripts in the format of cockroachdb/datadriven.
+ *
+ * <p>A directive consists of a line {@code command arg key=value key=(v1, v2)}, input lines, a line {@code ----}, and
+ * the expected output. A trailing backslash continues the first line. The output ends at the first blank line. If the
+ * output starts with a second {@code ----}, it may contain blank lines and ends with two {@code ----} lines. Between
+ * directives, blank lines and lines that start with {@code #} are skipped.
  */
 final class DataDriven {
     private static final String SEPARATOR = "----";
 
-    /** Carries out the directives of one file, in order. */
+    /** Executes the directives of one file, in order. */
     interface Handler {
-        /** The output of the directive; a newline is added if it does not end with one. */
+        /** Returns the output of the directive. A missing final newline is added. */
         String handle(Directive directive) throws Exception;
     }
 
@@ -31,9 +33,9 @@ final class DataDriven {
     }
 
     /**
-     * The directives of a file.
+     * Parses the directives of a file.
      *
-     * @throws IllegalArgumentException naming the line that is not of the format
+     * @throws IllegalArgumentException if the file is malformed; the message names the line
      */
     static List<Directive> parse(String file, String text) {
         DataDriven reader = new DataDriven(file, text);
@@ -45,9 +47,9 @@ final class DataDriven {
     }
 
     /**
-     * Hands the directive over and compares the output.
+     * Runs a directive and compares its output with the expected output.
      *
-     * @throws AssertionError with position and difference, if the output is another or there is none
+     * @throws AssertionError if the output differs or the handler fails; the message has the position and a diff
      */
     static void check(Directive directive, Handler handler) {
         String actual;
@@ -61,7 +63,7 @@ final class DataDriven {
         }
         if (!actual.equals(directive.expected())) {
             throw new AssertionError(directive.position() + ": " + directive.command()
-                    + " gives another output (- expected, + actual)\n"
+                    + " produced different output (- expected, + actual)\n"
                     + LineDiff.of(directive.expected(), actual));
         }
     }
@@ -131,7 +133,7 @@ final class DataDriven {
         return new Argument(word.substring(0, equals), values);
     }
 
-    /** Cuts at the character, but not between parentheses. */
+    /** Splits the text at a separator, except within parentheses. */
     private static List<String> split(String text, char at, String position) {
         List<String> parts = new ArrayList<>();
         int depth = 0;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DataDrivenTest {
     @Test
-    void a_file_is_taken_apart() {
+    void file_is_parsed_into_directives() {
         String text = """
                 # A comment.
 
@@ -61,13 +61,13 @@ class DataDrivenTest {
     }
 
     @Test
-    void lines_may_end_as_they_do_on_windows() {
+    void windows_line_endings_are_accepted() {
         assertThat(DataDriven.parse("f", "a\r\nin\r\n----\r\nout\r\n\r\n"))
                 .isEqualTo(DataDriven.parse("f", "a\nin\n----\nout\n\n"));
     }
 
     @Test
-    void what_is_not_of_the_format_is_named() {
+    void format_errors_name_the_line() {
         refused("f:2: no ---- follows", "\nvote\n---\nVoteWon");
         refused("f:1: the output does not end with two lines ----", "vote\n----\n----\nVoteWon\n----\n");
         refused("f:1: parentheses do not match in vote cfg=(1", "vote cfg=(1\n----\n");
@@ -76,7 +76,7 @@ class DataDrivenTest {
     }
 
     @Test
-    void the_output_must_be_the_same_to_the_last_byte() {
+    void output_must_match_byte_for_byte() {
         check("out", "out\n");
         check("out\n", "out\n");
         check("", "");
@@ -91,7 +91,7 @@ class DataDrivenTest {
         assertThatThrownBy(() -> check("one\nthree\nfour\nfive", "one\ntwo\nthree\nfive\n"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("""
-                        f:7: cmd gives another output (- expected, + actual)
+                        f:7: cmd produced different output (- expected, + actual)
                           one
                         - two
                           three
@@ -101,7 +101,7 @@ class DataDrivenTest {
     }
 
     @Test
-    void a_handler_that_fails_is_a_failed_directive() {
+    void handler_exception_fails_the_directive() {
         Directive directive = new Directive("f:7", "cmd", List.of(), "", "");
         assertThatThrownBy(() -> DataDriven.check(directive, d -> {
                     throw new IllegalStateException("broken");

@@ -9,19 +9,19 @@ import java.util.Optional;
 /**
  * One step of a data file.
  *
- * @param position file and line, as in {@code prevote.txt:12}
- * @param input the lines between the first one and {@code ----}, without blanks around them
- * @param expected with a newline at its end, or empty
+ * @param position the file and line, as in {@code prevote.txt:12}
+ * @param input the lines between the first line and {@code ----}, without surrounding whitespace
+ * @param expected the expected output; either empty or ending with a newline
  */
 record Directive(String position, String command, List<Argument> arguments, String input, String expected) {
     /**
-     * A word after the command.
+     * An argument of the command.
      *
-     * @param values empty in {@code key}, one in {@code key=value}, any number in {@code key=(v1,v2)}
+     * @param values empty for {@code key}, one value for {@code key=value}, and any number for {@code key=(v1,v2)}
      */
     record Argument(String key, List<String> values) {}
 
-    /** The values of the argument with this key; nothing if there is no such argument. */
+    /** Returns the values of the argument with this key, if there is one. */
     Optional<List<String>> values(String key) {
         return arguments.stream()
                 .filter(argument -> argument.key().equals(key))

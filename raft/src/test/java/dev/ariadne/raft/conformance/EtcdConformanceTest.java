@@ -16,17 +16,18 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Runs the data files of etcd-io/raft, one test for each. They are found below the directory that the system property
- * {@code raft.conformance.data} names, which may be a checkout of etcd-io/raft; a relative one counts from the top of this
- * project. Without that property they are looked for in {@code ../shared/data/etcd-raft}, and skipped if that is absent.
+ * Runs the data-driven tests of etcd-io/raft, as one test per file. The system property {@code raft.conformance.data}
+ * names the directory that contains them, for example a checkout of etcd-io/raft. A relative path is resolved against
+ * the project root. The default is {@code ../shared/data/etcd-raft}, and the tests are skipped if that directory does
+ * not exist.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdConformanceTest {
     /**
-     * Data files of one kind.
+     * The data files of one kind.
      *
-     * @param directory below that of all data
-     * @param handler makes the one that runs a file
+     * @param directory the path relative to the data directory
+     * @param handler creates the handler for one file
      */
     private record Suite(String directory, Supplier<DataDriven.Handler> handler) {}
 
@@ -52,7 +53,7 @@ class EtcdConformanceTest {
             return List.of(DynamicTest.dynamicTest(message, () -> abort(message)));
         }
         assertThat(data.toFile().isDirectory())
-                .withFailMessage("raft.conformance.data names %s, which is no directory", data)
+                .withFailMessage("raft.conformance.data names %s, which is not a directory", data)
                 .isTrue();
         return tests(data);
     }
@@ -72,7 +73,7 @@ class EtcdConformanceTest {
     }
 
     @AfterAll
-    void tell_how_many_passed() {
+    void print_pass_count() {
         if (files > 0) {
             System.out.printf("etcd-io/raft: %d of %d directives passed, in %d files%n", passed, directives, files);
         }

@@ -7,7 +7,7 @@ import dev.ariadne.raft.membership.VoteResult;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Our records as etcd prints its own. */
+/** Formats this library's records as etcd prints its own. */
 final class EtcdFormat {
     private EtcdFormat() {}
 
@@ -32,7 +32,7 @@ final class EtcdFormat {
         return ids.stream().map(NodeId::toString).collect(Collectors.joining(" ", "(", ")"));
     }
 
-    /** A change as Go prints the fields of a protocol buffer. */
+    /** Formats a change as Go prints the fields of a protocol buffer. */
     static String confChange(ConfChange change) {
         if (change instanceof ConfChange.V1 v1) {
             return single(v1.change());
@@ -66,7 +66,7 @@ final class EtcdFormat {
         };
     }
 
-    /** The index up to which something is committed, which without voters is everything. */
+    /** Formats a commit index, which is infinite if there are no voters. */
     static String index(long index) {
         return index == Long.MAX_VALUE ? "∞" : Long.toString(index);
     }

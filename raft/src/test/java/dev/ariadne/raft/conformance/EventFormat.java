@@ -12,12 +12,12 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happens inside a core of ours, as the lines that etcd writes into its log. */
+/** Formats the events of the core as etcd's log lines. */
 final class EventFormat {
-    /** A line and how important etcd takes it to be. */
+    /** A log line with etcd's level for it. */
     record Line(Level level, String text) {}
 
-    /** In ascending order; output is for those who listen at that level or below. */
+    /** The log levels in ascending order. A line is printed if its level is at least the current one. */
     enum Level {
         DEBUG,
         INFO,
@@ -29,14 +29,14 @@ final class EventFormat {
 
     private final String id;
 
-    /** Progress is printed with it. */
+    /** Needed to mark learners when printing progress. */
     private Configuration configuration = Configuration.of();
 
     EventFormat(NodeId id) {
         this.id = FlatMessage.hex(id);
     }
 
-    /** The lines for an event; none where etcd says nothing. */
+    /** Returns the lines for an event, or none if etcd logs nothing for it. */
     List<Line> lines(RaftEvent event) {
         if (event instanceof RaftEvent.RoleChanged e) {
             return info("%s became %s at term %d", id, roleName(e.role()), e.term());

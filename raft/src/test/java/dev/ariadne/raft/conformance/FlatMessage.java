@@ -12,11 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as etcd has them: one record for all kinds, with fields that most kinds leave empty; also what its nodes say to their
- * storage threads and hear from them. Built for printing, and carrying what is to be done when it is delivered.
+ * A message in etcd's form: one record for all message types, most of which leave most fields empty. It also represents
+ * the messages between a node and its storage threads. It is used for printing, and carries the original for delivery.
  *
  * @param from the name of a node or a thread
- * @param original what a node of ours is given; null for what only goes to or comes from a storage thread
+ * @param original the object to deliver: a {@code Message} between nodes, or the work or result of a storage thread
  */
 record FlatMessage(
         String type,
@@ -35,12 +35,12 @@ record FlatMessage(
     static final String APPEND_THREAD = "AppendThread";
     static final String APPLY_THREAD = "ApplyThread";
 
-    /** Whether a node says this to its own threads, or they to it. */
+    /** Whether this is a message between a node and its own storage threads. */
     boolean isLocal() {
         return !(original instanceof Message);
     }
 
-    /** What is proposed, which has no place in a log yet and is no {@link Entry}; empty for all other kinds. */
+    /** Returns the proposals of a {@code MsgProp}, which are not log entries yet, or an empty list for other types. */
     List<Proposal> proposals() {
         return original instanceof Message.Propose propose ? propose.proposals() : List.of();
     }
@@ -123,7 +123,7 @@ record FlatMessage(
                 m);
     }
 
-    /** What a node says to its append thread: a work order's part for the storage. */
+    /** Returns the message to the append thread: the storage part of a {@code Ready}. */
     static FlatMessage storageAppend(NodeId id, Ready ready, List<FlatMessage> responses) {
         HardState state = ready.hardState();
         return new FlatMessage(
@@ -142,7 +142,7 @@ record FlatMessage(
                 ready);
     }
 
-    /** What the append thread answers to the core. */
+    /** Returns the append thread's response to the core. */
     static FlatMessage storageAppendResponse(NodeId id, Ready.Ticket ticket, @Nullable Snapshot snapshot) {
         EntryId last = ticket.last();
         return new FlatMessage(

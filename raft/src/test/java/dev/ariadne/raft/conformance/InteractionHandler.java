@@ -26,8 +26,8 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 
 /**
- * The directives of {@code testdata}: nodes, numbered from 1, whose every step the script takes, and what they do and say. Messages wait
- * in one queue until they are delivered.
+ * Runs the directives of {@code testdata}, which drive a cluster step by step and print its messages and log lines.
+ * Nodes are numbered from 1. Messages wait in one queue until the script delivers them.
  */
 final class InteractionHandler implements DataDriven.Handler {
     private final List<ScriptedNode> nodes = new ArrayList<>();
@@ -51,7 +51,7 @@ final class InteractionHandler implements DataDriven.Handler {
         return out.isEmpty() ? "ok" : out.toString();
     }
 
-    /** What etcd's commands return as an error; it is part of the output. */
+    /** An error that etcd's command would return. It is part of the expected output. */
     private static final class ScriptError extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -145,7 +145,7 @@ final class InteractionHandler implements DataDriven.Handler {
         void run() throws ScriptError;
     }
 
-    /** What is printed meanwhile is moved in by two blanks. */
+    /** Runs a step and indents its output by two spaces. */
     private void indented(Step step) throws ScriptError {
         String before = out.toString();
         out.setLength(0);
@@ -279,7 +279,7 @@ final class InteractionHandler implements DataDriven.Handler {
         };
     }
 
-    // ---- work orders and threads
+    // ---- Ready and storage threads
 
     private void processReady(ScriptedNode node) {
         Ready ready = node.raw.ready();
@@ -402,7 +402,7 @@ final class InteractionHandler implements DataDriven.Handler {
         }
     }
 
-    /** Returns how many messages were for the node. */
+    /** Delivers the messages for a node, and returns their number. */
     private int deliver(ScriptedNode node, String type) {
         List<FlatMessage> taken = take(node.config.id(), type, false);
         for (FlatMessage message : taken) {
@@ -412,7 +412,7 @@ final class InteractionHandler implements DataDriven.Handler {
         return taken.size();
     }
 
-    /** Returns how many messages were for the node, which need not be there yet; what it says to itself cannot be dropped. */
+    /** Drops the messages for a node, which need not exist yet, and returns their number. Local messages are kept. */
     private int drop(NodeId node, String type) {
         List<FlatMessage> taken = take(node, type, true);
         taken.forEach(message -> print("dropped: " + MessageFormat.message(message) + "\n"));

@@ -3,10 +3,10 @@ package dev.ariadne.raft.conformance;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** What the runner of etcd's data files copes with, in scripts of our own. */
+/** Tests the runner of etcd's data files on cases that those files do not cover. */
 class InteractionHandlerTest {
     @Test
-    void messages_to_a_node_that_is_not_there_yet_can_be_dropped() throws IOException {
+    void messages_to_a_node_that_does_not_exist_yet_can_be_dropped() throws IOException {
         run("""
                 log-level none
                 ----
@@ -39,7 +39,7 @@ class InteractionHandlerTest {
     }
 
     @Test
-    void a_proposal_on_its_way_to_the_leader_has_no_place_in_the_log_yet() throws IOException {
+    void forwarded_proposal_is_printed_without_term_and_index() throws IOException {
         run("""
                 log-level none
                 ----

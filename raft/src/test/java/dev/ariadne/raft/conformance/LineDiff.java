@@ -1,6 +1,6 @@
 package dev.ariadne.raft.conformance;
 
-/** The difference between two texts, line by line: what both have, what only the first (-) and only the second (+). */
+/** A line-based diff. Lines that are only in the first text are marked with -, and lines only in the second with +. */
 final class LineDiff {
     private LineDiff() {}
 
@@ -24,14 +24,14 @@ final class LineDiff {
         return diff.toString();
     }
 
-    /** The lines of a text that is empty or ends with a newline. */
+    /** Splits a text that is empty or ends with a newline. */
     private static String[] lines(String text) {
         return text.isEmpty()
                 ? new String[0]
                 : text.substring(0, text.length() - 1).split("\n", -1);
     }
 
-    /** For each pair of ends of the two texts, how many lines at most they have in common, in the same order. */
+    /** Returns the length of the longest common subsequence for each pair of suffixes. */
     private static int[][] longestCommon(String[] a, String[] b) {
         int[][] common = new int[a.length + 1][b.length + 1];
         for (int i = a.length - 1; i >= 0; i--) {

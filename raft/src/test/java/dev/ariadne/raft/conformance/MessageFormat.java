@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Entries, messages, work orders and progress as etcd prints them. */
+/** Formats entries, messages, {@code Ready} batches and progress as etcd prints them. */
 final class MessageFormat {
     private MessageFormat() {}
 
@@ -37,9 +37,9 @@ final class MessageFormat {
         return leader == null ? "0" : FlatMessage.hex(leader);
     }
 
-    // ---- work orders
+    // ---- Ready
 
-    /** A work order with the messages that etcd would have in it. */
+    /** Formats a {@code Ready} with the messages that it would contain in etcd. */
     static String ready(Ready ready, List<FlatMessage> messages) {
         StringBuilder out = new StringBuilder();
         Ready.SoftState soft = ready.softState();
@@ -98,7 +98,7 @@ final class MessageFormat {
         return (id + " " + type + " " + changes).strip();
     }
 
-    /** As Go's verb %q: a double-quoted string with escapes. */
+    /** Quotes and escapes the data like Go's %q verb. */
     static String quote(Bytes data) {
         StringBuilder out = new StringBuilder("\"");
         String text;

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The directives of {@code quorum/testdata}. Voters are given as {@code cfg} and, of the outgoing half, {@code cfgj}, where
- * {@code zero} says that there is such a half and that it is empty. What they voted or acknowledged is given in the order in which
- * they are first named, with {@code _} for nothing.
+ * Runs the directives of {@code quorum/testdata}. {@code cfg} lists the incoming voters and {@code cfgj} the outgoing
+ * voters, where {@code zero} means an empty outgoing half. Votes and acknowledged indexes are listed in the order in
+ * which the voters first appear, with {@code _} for a missing value.
  */
 final class QuorumHandler implements DataDriven.Handler {
     @Override
@@ -44,7 +44,7 @@ final class QuorumHandler implements DataDriven.Handler {
         }
     }
 
-    /** One line per voter, with a bar as long as the number of those who have acknowledged less. */
+    /** Prints one line per voter, with a bar whose length is the number of voters that have a lower index. */
     private static String describe(List<NodeId> voters, Map<NodeId, Long> indexes) {
         if (voters.isEmpty()) {
             return "<empty majority quorum>";

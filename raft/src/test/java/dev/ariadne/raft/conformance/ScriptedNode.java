@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** A node in a script: a core, its storage, and if that is asynchronous what the storage threads have to do. */
+/** A node in a script: a core, its storage and, with asynchronous storage, the queues of its storage threads. */
 final class ScriptedNode {
     final RaftConfig config;
     final ScriptedStorage storage;
@@ -38,13 +38,16 @@ final class ScriptedNode {
                 event -> format.lines(event).forEach(log));
     }
 
-    /** A work order's messages as etcd has them; with asynchronous storage those for its threads are among them. */
+    /**
+     * Returns the messages of a {@code Ready} in etcd's form, including those for the storage threads if storage is
+     * asynchronous.
+     */
     List<FlatMessage> messages(Ready ready) {
         List<FlatMessage> messages = new ArrayList<>();
         ready.messages().forEach(m -> messages.add(FlatMessage.of(m)));
         List<FlatMessage> promises = new ArrayList<>();
         for (Message promise : ready.promises()) {
-            // etcd lets requests for votes leave before the candidate's own vote is durable; ours wait.
+            // etcd sends vote requests before the candidate's own vote is durable; this library waits.
             boolean leavesAtOnce = promise instanceof Message.RequestVote;
             boolean isForeign = !promise.to().equals(promise.from());
             if (leavesAtOnce || (isForeign && !config.asyncStorageWrites())) {
@@ -91,7 +94,7 @@ final class ScriptedNode {
         }
     }
 
-    /** Gives the core what was addressed to it. Returns etcd's complaint, or nothing. */
+    /** Delivers a message to the core. Returns etcd's error text, or an empty string. */
     String deliver(FlatMessage message) {
         if (message.original() instanceof Message m) {
             return switch (raw.step(m)) {

@@ -6,7 +6,7 @@ import dev.ariadne.raft.log.MemoryLog;
 import dev.ariadne.raft.log.Snapshot;
 import java.util.List;
 
-/** The log of a node in a script. It sends the newest snapshot that its state machine could make. */
+/** The log of a node in a script. Its snapshot is always the latest that the state machine could produce. */
 final class ScriptedStorage implements LogStorage {
     private final MemoryLog log;
     private Snapshot newest;
@@ -30,7 +30,7 @@ final class ScriptedStorage implements LogStorage {
         log.compact(index);
     }
 
-    /** The state machine has come this far. */
+    /** Records the state machine's position. */
     void applied(Snapshot snapshot) {
         newest = snapshot;
     }

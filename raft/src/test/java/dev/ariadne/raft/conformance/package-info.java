@@ -1,6 +1,6 @@
 /**
- * Holds this library to the data files of etcd-io/raft's own tests: scripts of directives, each with the output that etcd gives.
- * What etcd prints is rendered here; the library itself has records only.
+ * Runs the data-driven tests of etcd-io/raft against this library. Each file is a script of directives with etcd's
+ * output. This package renders that output, because the library itself produces only records.
  */
 @NullMarked
 package dev.ariadne.raft.conformance;

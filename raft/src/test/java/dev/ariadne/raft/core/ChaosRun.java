@@ -17,16 +17,17 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Cores in a room where everything goes wrong that may: messages get lost, repeated and out of order, disks lag behind, replicas hear late
- * what is durable and restart without what is not, logs are compacted. One seed decides it all, how often what happens included.
+ * A randomized run of several cores with faults. Messages are lost, duplicated and reordered, disks lag, storage
+ * acknowledgements are delayed, restarts lose unsynced state, and logs are compacted. One seed determines everything,
+ * including the fault rates.
  */
 final class ChaosRun {
-    /** A replica and its disk's queue. */
+    /** A node and its queue of pending disk writes. */
     private static final class Replica {
         final Cluster.Member member;
         final Deque<Ready> orders = new ArrayDeque<>();
 
-        /** Of orders that are done, which the core does not know yet. */
+        /** The tickets of completed writes that have not been passed to the core yet. */
         final Deque<Ready.Ticket> tickets = new ArrayDeque<>();
 
         final List<Object> given = new ArrayList<>();
@@ -46,8 +47,8 @@ final class ChaosRun {
     private final int restarts;
     private final int lag;
 
-    /** A core learns what its disk has done the first, second, fourth … time that it may, on average. */
-    private int deafness;
+    /** Storage acknowledgements are delivered with a probability of 1 in 2^ackDelay at each opportunity. */
+    private int ackDelay;
 
     private long proposals;
 
@@ -63,10 +64,10 @@ final class ChaosRun {
         repetition = random.nextInt(20);
         restarts = random.nextInt(3);
         lag = random.nextInt(80);
-        deafness = random.nextInt(10);
+        ackDelay = random.nextInt(10);
     }
 
-    /** What a replica was given to do so far, and the restarts in between. */
+    /** Returns the {@code Ready} batches of a node so far, interleaved with its restarts. */
     List<Object> orders(NodeId id) {
         return replica(id).given;
     }
@@ -127,7 +128,7 @@ final class ChaosRun {
         collect(receiver);
     }
 
-    /** Takes what there is to do; messages leave, what is committed is applied, the rest waits for the disk. */
+    /** Collects the core's output. Sends messages, applies committed entries, and queues the rest for the disk. */
     private void collect(Replica replica) {
         RawNode raw = replica.member.raw;
         report(replica);
@@ -175,9 +176,9 @@ final class ChaosRun {
         collect(replica);
     }
 
-    /** Tells a core what its disk has done, if it is not to learn that later. */
+    /** Delivers the pending storage acknowledgements, unless they are randomly delayed. */
     private void hear(Replica replica) {
-        if (!replica.tickets.isEmpty() && random.nextInt(1 << deafness) == 0) {
+        if (!replica.tickets.isEmpty() && random.nextInt(1 << ackDelay) == 0) {
             replica.tickets.forEach(replica.member.raw::persisted);
             replica.tickets.clear();
         }
@@ -202,9 +203,9 @@ final class ChaosRun {
         }
     }
 
-    /** Once nothing goes wrong any more a leader emerges, and all apply what it commits then. */
+    /** Stops all faults, and checks that a leader is elected and that all nodes apply a new entry. */
     void calm() {
-        deafness = 0;
+        ackDelay = 0;
         replicas.values().forEach(this::hear);
         long target = 0;
         for (int round = 0; round < 500; round++) {
@@ -247,7 +248,7 @@ final class ChaosRun {
         }
     }
 
-    /** The index of a proposal, once somebody leads in the highest term of all; else zero. */
+    /** Proposes an entry and returns its index, or returns zero if there is no leader in the highest term. */
     private long propose() {
         long newest = replicas.values().stream()
                 .mapToLong(r -> r.member.raw.term())

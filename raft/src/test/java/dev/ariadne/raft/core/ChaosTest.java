@@ -10,7 +10,7 @@ class ChaosTest {
 
     @ParameterizedTest(name = "{0} replicas")
     @ValueSource(ints = {1, 3, 5})
-    void whatever_goes_wrong_replicas_agree_and_recover_once_it_stops(int size) {
+    void nodes_agree_under_random_faults_and_recover_afterwards(int size) {
         int elections = 0;
         int committed = 0;
         int losses = 0;

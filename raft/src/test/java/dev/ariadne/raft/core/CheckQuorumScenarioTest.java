@@ -5,8 +5,8 @@ import static dev.ariadne.raft.core.Script.THREE;
 import static dev.ariadne.raft.core.Script.TWO;
 import static dev.ariadne.raft.core.Script.change;
 import static dev.ariadne.raft.core.Script.changeTo;
+import static dev.ariadne.raft.core.Script.clusterOf;
 import static dev.ariadne.raft.core.Script.join;
-import static dev.ariadne.raft.core.Script.room;
 import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,13 +20,16 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Configuration;
 import org.junit.jupiter.api.Test;
 
-/** Who protects a leader, and that nobody gets stuck for it; the single rules are in {@link PreVoteTest}. */
+/**
+ * Scenarios in which CheckQuorum and PreVote protect a leader without blocking progress. {@link PreVoteTest} tests the
+ * individual rules.
+ */
 class CheckQuorumScenarioTest {
     // ---- CheckQuorum
 
     @Test
-    void a_leader_is_superseded_only_after_its_followers_have_waited_for_it() {
-        Cluster cluster = room(3, false, true);
+    void leader_is_replaced_only_after_its_followers_time_out() {
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         cluster.tickAll(1);
         Cluster.Member two = cluster.member(2);
@@ -40,8 +43,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void who_forgets_its_leader_protects_it_no_longer_and_goes_on_following_it() {
-        Cluster cluster = room(3, false, true);
+    void follower_that_forgets_its_leader_can_vote_but_still_follows_it() {
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         cluster.tickAll(1);
         Cluster.Member two = cluster.member(2);
@@ -49,7 +52,7 @@ class CheckQuorumScenarioTest {
         assertThat(two.raw.leader()).isNull();
         assertThat(two.raw.term()).isEqualTo(1);
         cluster.deliver(new Heartbeat(ONE, TWO, 1, 1, 0, 0));
-        assertThat(two.raw.leader()).as("it is still there").isEqualTo(ONE);
+        assertThat(two.raw.leader()).as("the leader is still alive").isEqualTo(ONE);
         two.raw.forgetLeader();
         cluster.isolate(1);
         cluster.elect(3);
@@ -57,7 +60,7 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void who_may_have_promised_a_lease_forgets_nobody_and_neither_does_a_leader() {
+    void forget_leader_is_ignored_with_leases_and_by_the_leader() {
         Cluster cluster = new Cluster(3, id -> Cluster.config(id, false, true, ReadOption.LEASE, Limits.NONE));
         cluster.elect(1);
         cluster.tickAll(1);
@@ -68,15 +71,15 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void a_replica_that_has_just_started_knows_nobody_to_protect() {
-        Cluster cluster = room(3, false, true);
+    void newly_started_node_votes_immediately() {
+        Cluster cluster = clusterOf(3, false, true);
         assertThat(cluster.answers(new RequestVote(THREE, TWO, 1, EntryId.ZERO, Campaign.ELECTION)))
                 .containsExactly(new RequestVoteResponse(TWO, THREE, 1, false, true));
     }
 
     @Test
-    void a_candidate_stuck_in_a_higher_term_is_freed_by_the_leader_hearing_of_that_term() {
-        Cluster cluster = room(3, false, true);
+    void candidate_stuck_in_a_higher_term_makes_the_leader_step_down() {
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         cluster.tickAll(1);
         cluster.isolate(3);
@@ -98,8 +101,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void who_is_no_member_follows_the_leader_all_the_same() {
-        Cluster cluster = room(2, false, true);
+    void non_member_follows_the_leader() {
+        Cluster cluster = clusterOf(2, false, true);
         Cluster.Member three = join(cluster, 3, Configuration.of(1, 2));
         cluster.elect(1);
         cluster.deliver(new Heartbeat(ONE, THREE, 1, 0, 0, 0));
@@ -110,8 +113,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void a_new_member_does_not_make_its_leader_step_down_before_it_had_a_timeout_to_answer() {
-        Cluster cluster = room(1, false, true);
+    void new_member_gets_an_election_timeout_to_respond_before_the_leader_steps_down() {
+        Cluster cluster = clusterOf(1, false, true);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         tick(one, 9);
@@ -128,8 +131,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void a_learner_that_answers_does_not_keep_a_leader_without_voters_in_office() {
-        Cluster cluster = room(3, false, true);
+    void learner_responses_do_not_count_for_check_quorum() {
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         changeTo(cluster, cluster.member(1), "l3");
         cluster.isolate(2);
@@ -139,11 +142,11 @@ class CheckQuorumScenarioTest {
 
     // ---- PreVote
 
-    /** Three has missed what it should have heard, and has campaigned when the leader's heartbeat comes after all. */
+    /** Node 3 misses heartbeats and campaigns. Then a delayed heartbeat from the leader arrives. */
     @Test
-    void a_late_heartbeat_deposes_its_leader_if_the_follower_has_campaigned_and_not_if_it_has_only_asked() {
+    void late_heartbeat_deposes_the_leader_after_a_campaign_but_not_after_a_pre_vote() {
         for (boolean preVote : new boolean[] {false, true}) {
-            Cluster cluster = room(3, preVote, true);
+            Cluster cluster = clusterOf(3, preVote, true);
             cluster.elect(1);
             cluster.tickAll(1);
             Cluster.Member one = cluster.member(1);
@@ -163,8 +166,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void who_lags_in_term_and_log_does_not_keep_the_rest_from_electing() { // etcd#8243
-        Cluster cluster = room(3, true, false);
+    void node_with_a_stale_term_and_log_does_not_block_an_election() { // etcd#8243
+        Cluster cluster = clusterOf(3, true, false);
         cluster.elect(1);
         cluster.isolate(3);
         cluster.propose(1, "x");
@@ -183,8 +186,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void a_split_vote_is_followed_by_another_round_that_elects() {
-        Cluster cluster = room(3, true, false);
+    void split_vote_is_resolved_in_the_next_round() {
+        Cluster cluster = clusterOf(3, true, false);
         cluster.elect(1);
         cluster.isolate(1);
         Cluster.Member two = cluster.member(2);
@@ -202,8 +205,8 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void who_asks_has_given_its_leader_up_so_that_another_may_be_elected() {
-        Cluster cluster = room(3, true, true);
+    void pre_candidate_stops_protecting_its_leader() {
+        Cluster cluster = clusterOf(3, true, true);
         cluster.elect(1);
         cluster.tickAll(1);
         cluster.isolate(1);
@@ -211,16 +214,16 @@ class CheckQuorumScenarioTest {
         Cluster.Member three = cluster.member(3);
         two.raw.campaign();
         cluster.settle();
-        assertThat(two.raw.role()).as("three has just heard the leader").isEqualTo(Role.PRE_CANDIDATE);
+        assertThat(two.raw.role()).as("node 3 has just heard from the leader").isEqualTo(Role.PRE_CANDIDATE);
         three.raw.campaign();
         cluster.settle();
         assertThat(three.raw.role()).isEqualTo(Role.LEADER);
     }
 
-    // ---- PreVote switched on replica by replica
+    // ---- enabling PreVote node by node
 
     @Test
-    void a_replica_without_pre_vote_in_a_higher_term_and_with_a_shorter_log_hinders_no_election() {
+    void node_that_raised_its_term_without_pre_vote_does_not_block_an_election() {
         Cluster cluster = migration();
         cluster.isolate(1);
         cluster.elect(3);
@@ -232,7 +235,7 @@ class CheckQuorumScenarioTest {
     }
 
     @Test
-    void once_it_asks_too_it_is_freed_by_the_answers_to_its_question_or_to_its_leader() {
+    void node_that_raised_its_term_without_pre_vote_rejoins_after_enabling_it() {
         Cluster cluster = migration();
         Cluster.Member one = cluster.member(1);
         cluster.elect(3);
@@ -246,7 +249,10 @@ class CheckQuorumScenarioTest {
         assertThat(cluster.member(3).terms()).isEqualTo(one.terms());
     }
 
-    /** One leads and has an entry that three lacks; three was away without PreVote, is two terms further, and now has it too. */
+    /**
+     * Node 1 leads and has an entry that node 3 lacks. Node 3 gained two terms while isolated without PreVote, and now
+     * has PreVote enabled.
+     */
     private static Cluster migration() {
         Cluster cluster = new Cluster(3, id -> Cluster.config(id, true, false, ReadOption.SAFE, Limits.NONE));
         cluster.elect(1);

@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Cores in one room: storage is instant, messages arrive in order unless a test says otherwise. */
+/** A cluster of cores with instant storage. Messages arrive in order unless a test intervenes. */
 final class Cluster {
-    /** A core with the storage and the state machine that its owner would give it. */
+    /** A core with its storage and state machine. */
     static final class Member {
         final NodeId id;
         final MemoryLog log;
@@ -48,7 +48,7 @@ final class Cluster {
             return new RawNode(config, log, hardState, new SplittableRandom(seed), events::add);
         }
 
-        /** Starts anew with entries of these terms on disk, the first one at index 1. */
+        /** Restarts with entries of the given terms on disk, starting at index 1. */
         void load(long term, long commit, long... terms) {
             for (long entryTerm : terms) {
                 log.append(List.of(Entry.normal(entryTerm, log.lastIndex() + 1, Bytes.EMPTY)));
@@ -57,7 +57,7 @@ final class Cluster {
             restart(id.value());
         }
 
-        /** The terms of all entries in its log. */
+        /** Returns the terms of all entries in the log. */
         List<Long> terms() {
             Status status = raw.status();
             return raw.entries(status.firstIndex(), status.last().index() + 1).stream()
@@ -65,7 +65,7 @@ final class Cluster {
                     .toList();
         }
 
-        /** Forgets everything that is not durable. */
+        /** Restarts the node, which loses all state that is not durable. */
         void restart(long seed) {
             applied.clear();
             reads.clear();
@@ -100,7 +100,10 @@ final class Cluster {
         }
     }
 
-    /** Elections after 10 to 19 ticks, a heartbeat each tick, clocks that differ by one tick. */
+    /**
+     * Returns a configuration with an election timeout of 10 to 19 ticks, a heartbeat every tick, and one tick of clock
+     * drift.
+     */
     static RaftConfig config(NodeId id, boolean preVote, boolean checkQuorum, ReadOption reads, Limits limits) {
         return new RaftConfig(id, 10, 1, preVote, checkQuorum, reads, 1, false, true, true, true, false, limits);
     }
@@ -109,7 +112,7 @@ final class Cluster {
         return members.get(NodeId.of(id));
     }
 
-    /** Does a member's work orders, one after the other, each at once and completely. */
+    /** Processes all of a member's {@code Ready} batches synchronously. */
     void drain(Member member) {
         while (member.raw.hasReady()) {
             Ready ready = member.raw.ready();
@@ -132,25 +135,25 @@ final class Cluster {
         }
     }
 
-    /** Delivers until nobody has anything left to say. */
+    /** Delivers messages until none are left. */
     void settle() {
         members.values().forEach(this::drain);
         int delivered = 0;
         for (Message m = wire.poll(); m != null; m = wire.poll()) {
-            assertThat(++delivered).as("messages without end").isLessThan(10_000);
+            assertThat(++delivered).as("messages delivered without settling").isLessThan(10_000);
             if (!lost.test(m)) {
                 deliver(m);
             }
         }
     }
 
-    /** Hands one message over, and takes what its receiver says to that from the wire. */
+    /** Delivers one message, then removes and returns the messages in flight, including the responses. */
     List<Message> answers(Message message) {
         deliver(message);
         return take();
     }
 
-    /** Takes what is on the wire. */
+    /** Removes and returns all messages in flight. */
     List<Message> take() {
         List<Message> taken = List.copyOf(wire);
         wire.clear();
@@ -180,7 +183,7 @@ final class Cluster {
         }
     }
 
-    /** Cuts a member off from all others. */
+    /** Isolates a member from all others. */
     void isolate(long id) {
         lost = lost.or(m -> m.from().value() == id || m.to().value() == id);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A leader that sends once per work order, however many inputs came before it. */
+/** Tests a leader that sends once per {@code Ready}, regardless of the number of inputs. */
 class CoalescingTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -26,7 +26,7 @@ class CoalescingTest {
     private final RawNode one = cluster.member(1).raw;
 
     @Test
-    void proposals_leave_in_one_message_to_each_follower_and_one_promise() {
+    void proposals_are_coalesced_into_one_message_per_follower_and_one_promise() {
         cluster.elect(1);
         propose(3);
         Ready ready = one.ready();
@@ -40,7 +40,7 @@ class CoalescingTest {
     }
 
     @Test
-    void what_was_sent_is_not_sent_again() {
+    void sent_entries_are_not_sent_again() {
         cluster.elect(1);
         propose(1);
         one.ready();
@@ -52,7 +52,7 @@ class CoalescingTest {
     }
 
     @Test
-    void answers_tell_each_follower_the_commit_index_once() {
+    void several_acknowledgements_cause_one_commit_update_per_follower() {
         cluster.elect(1);
         propose(3);
         cluster.drain(cluster.member(1));
@@ -69,7 +69,7 @@ class CoalescingTest {
     }
 
     @Test
-    void an_answer_that_commits_nothing_concerns_only_who_gave_it() {
+    void acknowledgement_that_commits_nothing_affects_only_its_sender() {
         Cluster five = new Cluster(5, RaftConfig::defaults);
         RawNode leader = five.member(1).raw;
         five.elect(1);
@@ -78,7 +78,8 @@ class CoalescingTest {
         leader.step(accepted(TWO, 2));
         leader.step(accepted(THREE, 2));
         five.drain(five.member(1));
-        leader.tick(); // the heartbeats tell the others a lower commit index than they were told before
+        // The heartbeats carry a lower commit index than the previous messages.
+        leader.tick();
         leader.ready();
         leader.step(accepted(NodeId.of(4), 2));
         assertThat(leader.hasReady()).isTrue();
@@ -88,7 +89,7 @@ class CoalescingTest {
     }
 
     @Test
-    void an_answer_that_makes_room_sets_its_sender_going_again() {
+    void acknowledgement_that_frees_the_window_resumes_sending() {
         Limits limits = new Limits(1 << 20, 1, Long.MAX_VALUE, 1 << 20, Long.MAX_VALUE);
         Cluster narrow = new Cluster(
                 3,
@@ -105,7 +106,7 @@ class CoalescingTest {
     }
 
     @Test
-    void an_answer_without_news_sends_nothing() {
+    void duplicate_acknowledgement_sends_nothing() {
         cluster.elect(1);
         propose(2);
         cluster.drain(cluster.member(1));
@@ -115,7 +116,7 @@ class CoalescingTest {
     }
 
     @Test
-    void a_leader_that_steps_down_no_longer_sends_what_was_due() {
+    void leader_that_steps_down_drops_its_scheduled_appends() {
         cluster.elect(1);
         propose(2);
         one.step(new Heartbeat(TWO, ONE, 2, 0, 0, 0));
@@ -127,7 +128,7 @@ class CoalescingTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void all_is_committed_everywhere_whenever_work_orders_are_taken(long seed) {
+    void all_entries_are_committed_regardless_of_when_ready_is_called(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         cluster.elect(1);
         cluster.lost = m -> random.nextInt(10) == 0;

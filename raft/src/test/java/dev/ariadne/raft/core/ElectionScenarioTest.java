@@ -4,8 +4,8 @@ import static dev.ariadne.raft.core.Script.ONE;
 import static dev.ariadne.raft.core.Script.THREE;
 import static dev.ariadne.raft.core.Script.TWO;
 import static dev.ariadne.raft.core.Script.changeTo;
+import static dev.ariadne.raft.core.Script.clusterOf;
 import static dev.ariadne.raft.core.Script.longs;
-import static dev.ariadne.raft.core.Script.room;
 import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,12 +22,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Elections in clusters where some are away, late, or learners; the single rules are in {@link ElectionTest}. */
+/** Elections with isolated nodes, delayed messages and learners. {@link ElectionTest} tests the individual rules. */
 class ElectionScenarioTest {
-    // ---- who is elected
+    // ---- election outcomes
 
-    /** Logs of two, three and so on; one's is empty and all were in the last term of any log. */
-    @ParameterizedTest(name = "{0} replicas, {1} of them away, logs {2}, PreVote {3}")
+    /**
+     * {@code logs} gives the log of node 2, node 3 and so on. Node 1 has an empty log, and starts in the last term of
+     * any log.
+     */
+    @ParameterizedTest(name = "{0} replicas, {1} of them isolated, logs {2}, PreVote {3}")
     @CsvSource({
         "3, 0, '', false, LEADER, 1",
         "3, 1, '', false, LEADER, 1",
@@ -48,9 +51,9 @@ class ElectionScenarioTest {
         "5, 0, '1 1 1', true, FOLLOWER, 1",
         "5, 0, '1 1', true, LEADER, 2",
     })
-    void it_takes_a_majority_that_is_there_and_has_no_better_log(
+    void candidate_needs_a_reachable_majority_without_better_logs(
             int size, int away, String logs, boolean preVote, Role role, long term) {
-        Cluster cluster = room(size, preVote, false);
+        Cluster cluster = clusterOf(size, preVote, false);
         long[] terms = longs(logs);
         for (int i = 0; i < terms.length; i++) {
             cluster.member(2 + i).load(1, 0, terms[i]);
@@ -67,8 +70,8 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void with_pre_vote_too_each_replica_can_be_elected_in_turn() {
-        Cluster cluster = room(3, true, false);
+    void each_node_can_be_elected_in_turn_with_pre_vote() {
+        Cluster cluster = clusterOf(3, true, false);
         for (long round = 1; round <= 6; round++) {
             cluster.elect(1 + round % 3);
             assertThat(cluster.leader()).isEqualTo(cluster.member(1 + round % 3));
@@ -77,8 +80,8 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void a_single_replica_asks_itself_first_and_leads() {
-        Cluster cluster = room(1, true, true);
+    void single_node_elects_itself_with_pre_vote() {
+        Cluster cluster = clusterOf(1, true, true);
         cluster.elect(1);
         assertThat(cluster.member(1).raw.role()).isEqualTo(Role.LEADER);
         cluster.member(1).raw.campaign();
@@ -87,11 +90,14 @@ class ElectionScenarioTest {
         assertThat(cluster.member(1).raw.term()).isEqualTo(1);
     }
 
-    /** One has an entry of term 1; three won term 2 with the votes of four and five, and has an entry nobody else has. */
+    /**
+     * Node 1 has an entry of term 1. Node 3 won term 2 with the votes of nodes 4 and 5, and has an entry that no other
+     * node has.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void an_entry_of_a_newer_term_that_few_have_is_overwritten(boolean preVote) {
-        Cluster cluster = room(5, preVote, false);
+    void entry_of_a_newer_term_on_a_minority_is_overwritten(boolean preVote) {
+        Cluster cluster = clusterOf(5, preVote, false);
         cluster.member(1).load(1, 0, 1);
         cluster.member(2).load(1, 0, 1);
         cluster.member(3).load(2, 0, 2);
@@ -101,7 +107,7 @@ class ElectionScenarioTest {
         }
         cluster.elect(1);
         assertThat(cluster.leader())
-                .as("four and five are in term 2, and three has a better log")
+                .as("nodes 4 and 5 are in term 2, and node 3 has a better log")
                 .isNull();
         cluster.elect(1);
         assertThat(cluster.leader()).isEqualTo(cluster.member(1));
@@ -111,7 +117,7 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void a_candidate_in_a_minority_gives_in_to_the_leader_of_its_term() {
+    void candidate_in_a_minority_follows_the_leader_of_its_term() {
         Cluster cluster = new Cluster(3);
         cluster.isolate(1);
         cluster.elect(1);
@@ -129,9 +135,9 @@ class ElectionScenarioTest {
 
     @ParameterizedTest
     @EnumSource(Role.class)
-    void whatever_it_is_a_replica_votes_in_a_higher_term_and_changes_nothing_for_a_pre_vote(Role role) {
+    void node_in_any_role_votes_in_a_higher_term_and_is_unchanged_by_a_pre_vote(Role role) {
         for (Campaign kind : Campaign.values()) {
-            Cluster cluster = room(3, role == Role.PRE_CANDIDATE, false);
+            Cluster cluster = clusterOf(3, role == Role.PRE_CANDIDATE, false);
             Cluster.Member one = cluster.member(1);
             if (role == Role.LEADER) {
                 Script.lead(cluster, one);
@@ -150,9 +156,12 @@ class ElectionScenarioTest {
         }
     }
 
-    /** Three of five decide; one asks, and two to four and a stranger answer in any order, perhaps twice and perhaps otherwise. */
+    /**
+     * Node 1 campaigns in a cluster of five. Nodes 2 to 4 and a non-member respond in any order, possibly twice and
+     * inconsistently.
+     */
     @Test
-    void of_several_answers_of_one_voter_the_first_counts_and_those_of_strangers_do_not() {
+    void only_the_first_response_of_each_voter_counts_and_non_members_are_ignored() {
         int won = 0;
         for (int code = 0; code < 8 * 8 * 8 * 8; code++) {
             Cluster cluster = new Cluster(5);
@@ -176,18 +185,18 @@ class ElectionScenarioTest {
             }
             won += role == Role.LEADER ? 1 : 0;
             assertThat(one.raw.role())
-                    .as("answers %s, of which count %s", code, first)
+                    .as("responses %s, of which these count: %s", code, first)
                     .isEqualTo(role);
         }
         assertThat(won).isBetween(500, 3500);
     }
 
-    // ---- promises to itself that come back late
+    // ---- delayed promises to the node itself
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_vote_for_itself_that_is_durable_only_after_the_election_was_lost_means_nothing(boolean preVote) {
-        Cluster cluster = room(3, preVote, false);
+    void own_vote_that_becomes_durable_after_losing_the_election_is_ignored(boolean preVote) {
+        Cluster cluster = clusterOf(3, preVote, false);
         RawNode one = cluster.member(1).raw;
         one.campaign();
         Ready late = one.ready();
@@ -203,8 +212,8 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void a_pre_vote_for_itself_that_comes_back_in_the_election_does_not_count_there() {
-        Cluster cluster = room(3, true, false);
+    void delayed_own_pre_vote_does_not_count_in_the_election() {
+        Cluster cluster = clusterOf(3, true, false);
         RawNode one = cluster.member(1).raw;
         one.campaign();
         Ready asking = one.ready();
@@ -215,7 +224,7 @@ class ElectionScenarioTest {
         one.step(new RequestVoteResponse(TWO, ONE, 1, false, true));
         one.advance(asking);
         assertThat(one.role())
-                .as("one vote of another, and an old pre-vote of its own")
+                .as("one vote from another node, and its own stale pre-vote")
                 .isEqualTo(Role.CANDIDATE);
         one.advance(campaign);
         assertThat(one.role()).isEqualTo(Role.LEADER);
@@ -224,7 +233,7 @@ class ElectionScenarioTest {
     // ---- learners
 
     @Test
-    void a_learner_never_campaigns_and_once_it_is_a_voter_can_be_elected() {
+    void learner_never_campaigns_but_can_be_elected_after_promotion() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         changeTo(cluster, cluster.member(1), "l3");
@@ -239,7 +248,7 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void a_learner_votes_since_it_may_be_a_voter_and_not_know_it_yet() {
+    void learner_votes_because_it_may_have_been_promoted() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         changeTo(cluster, cluster.member(1), "l3");

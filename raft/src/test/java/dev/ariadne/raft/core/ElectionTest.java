@@ -37,9 +37,9 @@ class ElectionTest {
 
     @ParameterizedTest
     @EnumSource(Role.class)
-    void a_newer_term_makes_a_follower_of_anyone(Role role) {
+    void higher_term_makes_any_node_a_follower(Role role) {
         for (Message message : ofTerm(9)) {
-            Cluster.Member member = room(role).member(1);
+            Cluster.Member member = clusterOf(role).member(1);
             bring(member, role);
             member.raw.step(message);
             assertThat(member.raw.role()).as("after %s", message).isEqualTo(Role.FOLLOWER);
@@ -54,26 +54,26 @@ class ElectionTest {
 
     @ParameterizedTest
     @EnumSource(Role.class)
-    void a_message_of_an_older_term_changes_nothing(Role role) {
-        Cluster room = room(role);
-        Cluster.Member member = room.member(1);
+    void message_of_an_older_term_changes_nothing(Role role) {
+        Cluster nodes = clusterOf(role);
+        Cluster.Member member = nodes.member(1);
         member.load(4, 0, 1, 4);
         bring(member, role);
-        room.drain(member);
-        room.take();
+        nodes.drain(member);
+        nodes.take();
         Status before = member.raw.status();
         for (Message message : ofTerm(before.hardState().term() - 1)) {
-            // With PreVote a leader whom this term has passed by is told, or it would never hear of it.
+            // With PreVote, a stale leader gets a response, or it would never learn of the newer term.
             boolean tells =
                     role == Role.PRE_CANDIDATE && (message instanceof AppendEntries || message instanceof Heartbeat);
             Message answer = new AppendEntriesResponse(ONE, TWO, 4, true, 0, EntryId.ZERO);
-            assertThat(room.answers(message)).isEqualTo(tells ? List.of(answer) : List.of());
+            assertThat(nodes.answers(message)).isEqualTo(tells ? List.of(answer) : List.of());
             assertThat(member.raw.status()).isEqualTo(before);
         }
     }
 
-    /** Where a replica can have that role. */
-    private static Cluster room(Role role) {
+    /** Returns a cluster in which a node can have the role. */
+    private static Cluster clusterOf(Role role) {
         boolean preVote = role == Role.PRE_CANDIDATE;
         return new Cluster(3, id -> Cluster.config(id, preVote, false, ReadOption.SAFE, RaftConfig.Limits.NONE));
     }
@@ -81,7 +81,7 @@ class ElectionTest {
     // ---- §5.2: votes
 
     @Test
-    void a_replica_starts_as_a_follower_in_the_term_it_knew() {
+    void node_starts_as_a_follower_in_its_stored_term() {
         one.load(7, 0);
         assertThat(one.raw.role()).isEqualTo(Role.FOLLOWER);
         assertThat(one.raw.leader()).isNull();
@@ -89,7 +89,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_follower_that_hears_nothing_campaigns_in_the_next_term() {
+    void follower_that_times_out_campaigns_in_the_next_term() {
         one.load(3, 0, 1, 3);
         tickUntilCampaign();
         assertThat(one.raw.role()).isEqualTo(Role.CANDIDATE);
@@ -102,7 +102,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_candidate_without_an_outcome_campaigns_again_in_the_next_term() {
+    void candidate_that_times_out_campaigns_again_in_the_next_term() {
         tickUntilCampaign();
         cluster.take();
         tickUntilCampaign();
@@ -110,7 +110,7 @@ class ElectionTest {
         assertThat(cluster.take()).contains(new RequestVote(ONE, TWO, 2, EntryId.ZERO, Campaign.ELECTION));
     }
 
-    @ParameterizedTest(name = "{0} replicas, {1} grant and {2} refuse")
+    @ParameterizedTest(name = "{0} replicas, {1} grant and {2} reject")
     @CsvSource({
         "1, 0, 0, LEADER",
         "3, 2, 0, LEADER",
@@ -129,20 +129,20 @@ class ElectionTest {
         "5, 1, 3, FOLLOWER",
         "5, 0, 2, CANDIDATE",
     })
-    void one_round_of_votes_decides(int size, int granted, int refused, Role role) {
-        Cluster room = new Cluster(size);
-        Cluster.Member candidate = room.member(1);
+    void one_round_of_votes_decides_the_election(int size, int granted, int refused, Role role) {
+        Cluster nodes = new Cluster(size);
+        Cluster.Member candidate = nodes.member(1);
         candidate.raw.campaign();
-        room.drain(candidate);
+        nodes.drain(candidate);
         for (int i = 0; i < granted + refused; i++) {
-            room.deliver(new RequestVoteResponse(NodeId.of(2 + i), ONE, 1, false, i < granted));
+            nodes.deliver(new RequestVoteResponse(NodeId.of(2 + i), ONE, 1, false, i < granted));
         }
         assertThat(candidate.raw.role()).isEqualTo(role);
         assertThat(candidate.raw.term()).isEqualTo(1);
     }
 
     @Test
-    void a_first_refusal_is_not_made_good_by_a_second_answer() {
+    void second_response_does_not_override_a_rejection() {
         one.raw.campaign();
         cluster.drain(one);
         cluster.deliver(new RequestVoteResponse(TWO, ONE, 1, false, false));
@@ -151,7 +151,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_candidate_returns_to_the_ranks_when_another_leads_its_term() {
+    void candidate_becomes_a_follower_when_it_hears_from_the_leader_of_its_term() {
         for (Message message : ofTerm(1)) {
             boolean fromLeader = message instanceof AppendEntries
                     || message instanceof Heartbeat
@@ -166,7 +166,7 @@ class ElectionTest {
     }
 
     @Test
-    void who_knows_the_leader_of_a_term_votes_for_nobody_else_in_it() {
+    void node_that_knows_the_leader_of_a_term_rejects_other_candidates_in_it() {
         cluster.deliver(new Heartbeat(TWO, ONE, 5, 0, 0, 0));
         cluster.take();
         assertThat(cluster.answers(new RequestVote(THREE, ONE, 5, EntryId.ZERO, Campaign.ELECTION)))
@@ -183,7 +183,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_new_leader_knows_its_own_log_and_nobody_elses() {
+    void new_leader_initializes_its_own_progress_and_probes_the_followers() {
         one.load(1, 0, 1, 1);
         bring(one, Role.LEADER);
         ProgressView own = new ProgressView(ProgressState.REPLICATE, 2, 3, false, 0, true, 0, false);
@@ -193,7 +193,7 @@ class ElectionTest {
     }
 
     @Test
-    void who_has_no_vote_does_not_campaign() {
+    void non_voter_does_not_campaign() {
         one.log.snapshotTaken(new Snapshot(EntryId.ZERO, Configuration.of(2, 3)));
         one.log.reset(new Snapshot(new EntryId(1, 4), Configuration.of(2, 3)));
         one.hardState = new HardState(1, null, 4);
@@ -216,7 +216,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_candidate_back_from_isolation_deposes_the_leader_but_loses_against_its_longer_log() {
+    void candidate_back_from_isolation_deposes_the_leader_but_loses_with_a_shorter_log() {
         cluster.elect(1);
         cluster.isolate(3);
         cluster.elect(3);
@@ -288,7 +288,7 @@ class ElectionTest {
     }
 
     @Test
-    void a_granted_vote_restarts_the_timer_and_a_refused_one_does_not() {
+    void granting_a_vote_resets_the_election_timer_and_rejecting_does_not() {
         one.load(5, 0, 5);
         one.restart(4);
         int timeout = tickUntilCampaign();
@@ -299,7 +299,7 @@ class ElectionTest {
     }
 
     @Test
-    void whoever_hears_the_leader_does_not_campaign() {
+    void follower_that_hears_from_the_leader_does_not_campaign() {
         for (int i = 0; i < 100; i++) {
             one.raw.tick();
             one.raw.step(i % 2 == 0 ? new Heartbeat(TWO, ONE, 1, 0, 0, 0) : append(TWO));
@@ -320,7 +320,7 @@ class ElectionTest {
         return new AppendEntries(from, ONE, 1, EntryId.ZERO, List.of(), 0);
     }
 
-    /** Ticks until it campaigns, after nine have passed before the message. */
+    /** Delivers the message after nine ticks, and returns the number of further ticks until the node campaigns. */
     private int ticksLeftAfter(Message message) {
         one.hardState = new HardState(5, null, 0);
         one.restart(4);
@@ -342,7 +342,7 @@ class ElectionTest {
         return ticks;
     }
 
-    /** Makes it lead or campaign in its next term. */
+    /** Puts the member into the role. A candidate or leader is in its next term. */
     private static void bring(Cluster.Member member, Role role) {
         if (role != Role.FOLLOWER) {
             member.raw.campaign();
@@ -355,7 +355,9 @@ class ElectionTest {
         assertThat(member.raw.role()).isEqualTo(role);
     }
 
-    /** One of each kind that the core takes and that does not make it campaign, from two to one. */
+    /**
+     * Returns one message from node 2 to node 1 of each kind that the core accepts and that does not start a campaign.
+     */
     private static List<Message> ofTerm(long term) {
         return List.of(
                 new RequestVote(TWO, ONE, term, new EntryId(term, 99), Campaign.ELECTION),

@@ -14,7 +14,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How much a leader sends to a follower that answers, answers late, or does not answer. */
+/** Tests how much a leader sends to a follower that responds promptly, late or not at all. */
 class FlowControlTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -25,7 +25,7 @@ class FlowControlTest {
     private final Cluster.Member one = cluster.member(1);
 
     @Test
-    void a_follower_that_has_not_answered_yet_gets_one_message() {
+    void probed_follower_gets_one_message_at_a_time() {
         startLeading();
         assertThat(toTwo()).hasSize(1);
         proposals(3);
@@ -39,7 +39,7 @@ class FlowControlTest {
     }
 
     @Test
-    void an_acknowledgement_sets_going_only_the_follower_it_came_from() {
+    void acknowledgement_resumes_only_its_sender() {
         startLeading();
         proposals(1);
         toTwo();
@@ -48,14 +48,14 @@ class FlowControlTest {
     }
 
     @Test
-    void a_leader_sends_on_without_answers_until_the_window_is_full() {
+    void leader_streams_until_the_window_is_full() {
         stream();
         proposals(WINDOW + 3);
         assertThat(toTwo()).hasSize(WINDOW);
     }
 
     @Test
-    void an_acknowledgement_makes_room_for_as_many_messages_as_it_answers() {
+    void acknowledgement_frees_the_messages_that_it_covers() {
         stream();
         proposals(WINDOW + 3);
         toTwo();
@@ -65,7 +65,7 @@ class FlowControlTest {
     }
 
     @Test
-    void a_stale_acknowledgement_makes_no_room() {
+    void stale_acknowledgement_does_not_free_the_window() {
         stream();
         proposals(WINDOW + 3);
         toTwo();
@@ -75,7 +75,7 @@ class FlowControlTest {
     }
 
     @Test
-    void with_a_full_window_each_answered_heartbeat_sends_one_empty_message() {
+    void with_a_full_window_each_heartbeat_response_triggers_one_empty_append() {
         stream();
         proposals(WINDOW + 3);
         toTwo();
@@ -90,14 +90,15 @@ class FlowControlTest {
     }
 
     @Test
-    void a_follower_that_has_everything_is_left_alone() {
+    void up_to_date_follower_gets_no_appends() {
         stream();
         cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 0));
         assertThat(toTwo()).isEmpty();
     }
 
     @Test
-    void messages_carry_what_fits_and_at_least_one_entry() { // 36 bytes, 18 of which are an entry of ten
+    // The limit is 36 bytes; an entry with 10 bytes of data takes 18.
+    void messages_respect_the_size_limit_but_carry_at_least_one_entry() {
         startLeading();
         proposals(5);
         one.raw.propose(Bytes.wrap(new byte[50]));
@@ -109,25 +110,25 @@ class FlowControlTest {
     }
 
     @Test
-    void a_window_is_full_of_bytes_too() {
-        Cluster room = new Cluster(3, new Limits(10, 100, 35, 1 << 20, Long.MAX_VALUE));
-        room.elect(1);
-        room.isolate(2);
-        Cluster.Member leader = room.member(1);
+    void window_is_also_limited_in_bytes() {
+        Cluster nodes = new Cluster(3, new Limits(10, 100, 35, 1 << 20, Long.MAX_VALUE));
+        nodes.elect(1);
+        nodes.isolate(2);
+        Cluster.Member leader = nodes.member(1);
         for (int i = 0; i < 9; i++) {
             leader.raw.propose(Bytes.wrap(new byte[10]));
         }
-        room.drain(leader);
-        assertThat(indexes(to(TWO, room))).containsExactly(2L, 3L, 4L, 5L); // the fourth reaches 35
-        room.deliver(accepted(2));
-        assertThat(indexes(to(TWO, room))).containsExactly(6L);
+        nodes.drain(leader);
+        assertThat(indexes(to(TWO, nodes))).containsExactly(2L, 3L, 4L, 5L); // the fourth reaches 35
+        nodes.deliver(accepted(2));
+        assertThat(indexes(to(TWO, nodes))).containsExactly(6L);
     }
 
     @Test
-    void a_leader_takes_no_more_payload_than_it_may_leave_uncommitted() {
-        Cluster room = new Cluster(3, new Limits(10, 100, 10, 1 << 20, 15));
-        room.elect(1);
-        RawNode leader = room.member(1).raw;
+    void leader_rejects_proposals_beyond_the_uncommitted_limit() {
+        Cluster nodes = new Cluster(3, new Limits(10, 100, 10, 1 << 20, 15));
+        nodes.elect(1);
+        RawNode leader = nodes.member(1).raw;
         Bytes ten = Bytes.wrap(new byte[10]);
         ProposeResult refused = new ProposeResult.Refused(ProposeResult.Reason.TOO_MUCH_UNCOMMITTED, ONE);
         assertThat(leader.propose(ten)).isInstanceOf(ProposeResult.Accepted.class);
@@ -135,17 +136,17 @@ class FlowControlTest {
         assertThat(leader.propose(Bytes.wrap(new byte[5]))).isInstanceOf(ProposeResult.Accepted.class);
         assertThat(leader.propose(Bytes.wrap(new byte[1]))).isEqualTo(refused);
         assertThat(leader.propose(Bytes.EMPTY)).isInstanceOf(ProposeResult.Accepted.class);
-        room.settle();
+        nodes.settle();
         assertThat(leader.propose(Bytes.wrap(new byte[50])))
-                .as("the first, however large")
+                .as("the first proposal is accepted at any size")
                 .isInstanceOf(ProposeResult.Accepted.class);
         assertThat(leader.propose(Bytes.EMPTY))
-                .as("what is empty, though there is too much already")
+                .as("an empty proposal is accepted beyond the limit")
                 .isInstanceOf(ProposeResult.Accepted.class);
     }
 
     @Test
-    void an_unreachable_follower_is_probed_from_what_it_is_known_to_have() {
+    void unreachable_follower_is_probed_from_its_match_index() {
         stream();
         proposals(2);
         toTwo();
@@ -160,7 +161,7 @@ class FlowControlTest {
     }
 
     @Test
-    void late_answers_open_no_window_while_a_probe_is_under_way() {
+    void stale_responses_do_not_open_the_window_during_a_probe() {
         stream();
         proposals(2 * WINDOW);
         toTwo();
@@ -174,7 +175,7 @@ class FlowControlTest {
     }
 
     @Test
-    void an_answer_opens_the_window_for_a_follower_that_has_everything() {
+    void response_opens_the_window_for_an_up_to_date_follower() {
         stream();
         one.raw.reportUnreachable(TWO);
         cluster.deliver(accepted(1));
@@ -183,7 +184,7 @@ class FlowControlTest {
     }
 
     @Test
-    void a_heartbeat_commits_no_more_than_the_follower_is_known_to_have() {
+    void heartbeat_commit_index_is_capped_at_the_match_index() {
         startLeading();
         proposals(2);
         cluster.deliver(new AppendEntriesResponse(THREE, ONE, 1, true, 3, EntryId.ZERO));
@@ -196,28 +197,28 @@ class FlowControlTest {
     }
 
     @Test
-    void a_commit_index_is_told_again_with_an_acknowledgement_once_a_heartbeat_has_told_less() {
+    void commit_index_is_resent_after_a_heartbeat_carried_a_lower_one() {
         for (boolean heartbeat : new boolean[] {false, true}) {
-            Cluster room = new Cluster(3);
-            room.elect(1);
-            RawNode leader = room.member(1).raw;
+            Cluster nodes = new Cluster(3);
+            nodes.elect(1);
+            RawNode leader = nodes.member(1).raw;
             leader.propose(Bytes.utf8("x"));
-            room.drain(room.member(1));
-            room.deliver(new AppendEntriesResponse(THREE, ONE, 1, true, 2, EntryId.ZERO));
+            nodes.drain(nodes.member(1));
+            nodes.deliver(new AppendEntriesResponse(THREE, ONE, 1, true, 2, EntryId.ZERO));
             Message commit = new AppendEntries(ONE, TWO, 1, new EntryId(1, 2), List.of(), 2);
-            assertThat(room.take()).contains(commit);
+            assertThat(nodes.take()).contains(commit);
             if (heartbeat) {
                 leader.tick();
-                room.drain(room.member(1));
-                assertThat(room.take()).contains(new Heartbeat(ONE, TWO, 1, 1, 0, 1));
+                nodes.drain(nodes.member(1));
+                assertThat(nodes.take()).contains(new Heartbeat(ONE, TWO, 1, 1, 0, 1));
             }
-            room.deliver(accepted(2));
-            assertThat(to(TWO, room)).isEqualTo(heartbeat ? List.of(commit) : List.of());
+            nodes.deliver(accepted(2));
+            assertThat(to(TWO, nodes)).isEqualTo(heartbeat ? List.of(commit) : List.of());
         }
     }
 
     @Test
-    void a_lost_message_is_noticed_and_made_good() {
+    void lost_message_is_detected_and_resent() {
         cluster.elect(1);
         for (int i = 0; i < 10; i++) {
             int round = i;
@@ -229,7 +230,7 @@ class FlowControlTest {
         assertThat(cluster.member(2).data()).isEqualTo(one.data()).hasSize(10);
     }
 
-    /** Brings the leader to where two has its first entry, and nothing is unanswered. */
+    /** Makes node 1 the leader, with node 2 in the replicate state and no message in flight to it. */
     private void stream() {
         startLeading();
         cluster.deliver(accepted(1));
@@ -243,7 +244,7 @@ class FlowControlTest {
         cluster.deliver(new Message.RequestVoteResponse(TWO, ONE, 1, false, true));
     }
 
-    /** Entries of ten bytes, one order each. */
+    /** Proposes entries of ten bytes, one per {@code Ready}. */
     private void proposals(int count) {
         for (int i = 0; i < count; i++) {
             one.raw.propose(Bytes.wrap(new byte[10]));
@@ -256,8 +257,8 @@ class FlowControlTest {
         return to(TWO, cluster);
     }
 
-    private static List<Message> to(NodeId follower, Cluster room) {
-        return room.take().stream().filter(m -> m.to().equals(follower)).toList();
+    private static List<Message> to(NodeId follower, Cluster nodes) {
+        return nodes.take().stream().filter(m -> m.to().equals(follower)).toList();
     }
 
     private static List<Long> indexes(List<Message> messages) {

@@ -15,7 +15,7 @@ class InflightsTest {
     private record Sent(long lastIndex, long bytes) {}
 
     @Test
-    void counts_like_a_queue_all_the_way_round_the_ring() {
+    void ring_buffer_behaves_like_a_queue_when_it_wraps_around() {
         SplittableRandom random = new SplittableRandom(1);
         for (int capacity = 1; capacity <= 9; capacity++) {
             Inflights window = new Inflights(capacity, BYTES_MAX);
@@ -44,7 +44,7 @@ class InflightsTest {
     }
 
     @Test
-    void the_message_that_crosses_the_limit_of_bytes_is_the_last_one() {
+    void message_that_crosses_the_byte_limit_fills_the_window() {
         Inflights window = new Inflights(9, 10);
         window.add(1, 9);
         assertThat(window.isFull()).isFalse();
@@ -66,7 +66,7 @@ class InflightsTest {
     }
 
     @Test
-    void a_full_window_takes_no_more() {
+    void adding_to_a_full_window_fails() {
         Inflights window = new Inflights(1, Long.MAX_VALUE);
         window.add(5, 1);
         assertThatThrownBy(() -> window.add(6, 1)).isInstanceOf(VerifyException.class);

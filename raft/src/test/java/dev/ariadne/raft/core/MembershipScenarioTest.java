@@ -33,11 +33,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Changes of the membership from proposal to effect; the single rules are in {@link MembershipTest}. */
+/** Membership changes from proposal to effect. {@link MembershipTest} tests the individual rules. */
 class MembershipScenarioTest {
-    // ---- how a change is carried out
+    // ---- applying a change
 
-    /** Configurations are written as voters, outgoing voters, learners, those who will be learners, and "auto". */
+    /** A configuration is written as voters/outgoing voters/learners/next learners, with "auto" for autoLeave. */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({
         "AUTO, v2, '', '12///'",
@@ -48,7 +48,7 @@ class MembershipScenarioTest {
         "JOINT_EXPLICIT, v2 l1 l3, '2/1/3/1', '2//13/'",
         "JOINT_IMPLICIT, v2 l1 l3, '2/1/3/1/auto', '2//13/'",
     })
-    void a_change_is_carried_out_at_once_or_through_a_joint_configuration(
+    void change_is_applied_directly_or_through_a_joint_configuration(
             Transition transition, String changes, String joint, String then) {
         Cluster cluster = new Cluster(1);
         Cluster.Member one = cluster.member(1);
@@ -82,7 +82,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void etcds_older_form_of_a_change_does_the_same() {
+    void v1_change_has_the_same_effect() {
         Cluster cluster = new Cluster(1);
         cluster.elect(1);
         join(cluster, 2);
@@ -93,7 +93,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void learners_become_voters_and_voters_learners_and_either_may_go() {
+    void member_can_be_promoted_demoted_and_removed() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         RawNode one = cluster.member(1).raw;
@@ -106,7 +106,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void adding_who_is_there_changes_nothing_and_hinders_nothing() {
+    void adding_an_existing_member_has_no_effect_and_does_not_block_later_changes() {
         Cluster cluster = new Cluster(2);
         cluster.elect(1);
         join(cluster, 3);
@@ -120,7 +120,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void a_removal_lets_what_waits_for_the_removed_be_committed() {
+    void removal_commits_entries_that_waited_for_the_removed_voter() {
         Cluster cluster = new Cluster(2);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
@@ -132,10 +132,10 @@ class MembershipScenarioTest {
         assertThat(one.data()).containsExactly("x");
     }
 
-    // ---- one at a time, and only what can be applied
+    // ---- only one change at a time, and only valid changes
 
     @Test
-    void a_second_change_before_the_first_is_applied_becomes_an_entry_without_effect() {
+    void second_change_before_the_first_is_applied_becomes_a_no_op() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
@@ -147,7 +147,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void of_two_changes_proposed_together_the_second_has_no_effect() {
+    void second_of_two_changes_proposed_together_becomes_a_no_op() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
@@ -157,7 +157,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void a_new_leader_lets_no_change_in_before_all_that_it_found_in_its_log_is_applied() {
+    void new_leader_accepts_no_change_until_its_inherited_log_is_applied() {
         Cluster cluster = new Cluster(3);
         cluster.members.values().forEach(member -> member.load(1, 0, 1, 1));
         Cluster.Member one = cluster.member(1);
@@ -178,8 +178,7 @@ class MembershipScenarioTest {
         "JOINT_EXPLICIT, '', joint",
         "JOINT_IMPLICIT, '', joint"
     })
-    void a_change_that_could_not_be_applied_becomes_an_entry_without_effect(
-            Transition transition, String changes, String before) {
+    void invalid_change_becomes_a_no_op(Transition transition, String changes, String before) {
         boolean joint = before.equals("joint");
         Cluster cluster = new Cluster(before.equals("1") ? 1 : 3);
         cluster.elect(1);
@@ -199,8 +198,8 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void who_does_not_validate_is_told_at_the_latest_when_it_applies() {
-        Cluster cluster = Script.room(
+    void without_validation_an_invalid_change_throws_when_applied() {
+        Cluster cluster = Script.clusterOf(
                 1,
                 c -> new RaftConfig(
                         c.id(), 10, 1, false, false, c.readOption(), 1, false, false, true, false, false, c.limits()));
@@ -211,10 +210,10 @@ class MembershipScenarioTest {
                 .hasMessageContaining("removed all voters");
     }
 
-    // ---- a joint configuration is left
+    // ---- leaving a joint configuration
 
     @Test
-    void a_joint_configuration_is_left_by_a_leader_that_was_deposed_and_elected_again_meanwhile() {
+    void re_elected_leader_leaves_the_joint_configuration() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
@@ -229,7 +228,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void a_joint_configuration_that_could_not_be_left_during_a_transfer_is_left_after_it() {
+    void joint_configuration_is_left_after_a_failed_transfer() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(2);
@@ -249,8 +248,8 @@ class MembershipScenarioTest {
     // ---- no campaign with a committed change that is not applied
 
     @ParameterizedTest
-    @ValueSource(strings = {"tick", "told", "called"})
-    void who_has_not_applied_a_committed_change_does_not_campaign_whatever_makes_it(String why) {
+    @ValueSource(strings = {"tick", "timeout-now", "campaign"})
+    void node_with_an_unapplied_committed_change_never_campaigns(String why) {
         for (ConfChange change : Arrays.asList(
                 new V1(0, Single.parseAll("r3").get(0), ByteBuffer.allocate(0)), change(Transition.AUTO, "r3"))) {
             Cluster cluster = new Cluster(3);
@@ -272,13 +271,13 @@ class MembershipScenarioTest {
                 one.raw.setElectionTimeout(10);
                 tick(one, 10);
             }
-            case "told" -> one.raw.step(new TimeoutNow(TWO, ONE, 1));
+            case "timeout-now" -> one.raw.step(new TimeoutNow(TWO, ONE, 1));
             default -> one.raw.campaign();
         }
     }
 
     @Test
-    void a_change_is_found_however_much_is_committed_before_it() {
+    void unapplied_change_is_found_after_many_committed_entries() {
         Cluster.Member one = new Cluster(3).member(1);
         for (int i = 1; i <= 5; i++) {
             one.log.append(List.of(Entry.normal(1, i, Bytes.wrap(new byte[500_000]))));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes of the membership, by joint consensus (§6). */
+/** Membership changes with joint consensus (§6). */
 class MembershipTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -31,7 +31,7 @@ class MembershipTest {
     private final Cluster.Member one = cluster.member(1);
 
     @Test
-    void the_leader_leaves_a_joint_configuration_by_itself() {
+    void leader_leaves_an_implicit_joint_configuration_automatically() {
         cluster.elect(1);
         propose(change(Transition.JOINT_IMPLICIT, "l3"));
         cluster.tickAll(1);
@@ -53,8 +53,8 @@ class MembershipTest {
     }
 
     @Test
-    void whoever_counts_by_a_configuration_that_was_left_learns_so_from_a_refusal() {
-        // The leader demotes itself; the others have both entries, but not the word that the second is committed.
+    void candidate_in_an_obsolete_configuration_learns_of_the_change_from_a_rejection() {
+        // The leader demotes itself. The others have both entries, but do not know that the second is committed.
         RawNode two = cluster.member(2).raw;
         Entry enters = entry(1, change(Transition.JOINT_EXPLICIT, "l1"));
         Entry leaves = entry(2, V2.LEAVE_JOINT);
@@ -65,9 +65,11 @@ class MembershipTest {
 
         two.step(refusal(new EntryId(1, 3)));
         two.step(refusal(new EntryId(2, 2)));
-        assertThat(two.role()).as("of entries that it does not hold").isEqualTo(Role.CANDIDATE);
+        assertThat(two.role())
+                .as("after rejections that name entries it does not have")
+                .isEqualTo(Role.CANDIDATE);
         two.step(refusal(leaves.id()));
-        assertThat(two.role()).as("before it has applied what is committed").isEqualTo(Role.FOLLOWER);
+        assertThat(two.role()).as("until it has applied the committed change").isEqualTo(Role.FOLLOWER);
         cluster.drain(cluster.member(2));
         assertThat(two.configuration())
                 .isEqualTo(new Configuration(List.of(TWO, THREE), List.of(), List.of(ONE), List.of(), false));
@@ -82,7 +84,7 @@ class MembershipTest {
     }
 
     @Test
-    void while_joint_it_takes_a_majority_of_either_half() {
+    void joint_configuration_needs_a_majority_of_both_halves() {
         cluster.elect(1);
         propose(change(Transition.JOINT_EXPLICIT, "r2 r3"));
         assertThat(one.raw.configuration().voters()).containsExactly(ONE);
@@ -112,7 +114,7 @@ class MembershipTest {
     }
 
     @Test
-    void one_change_at_a_time() {
+    void only_one_change_can_be_pending() {
         cluster.elect(1);
         one.raw.propose(change(Transition.AUTO, "r3"));
         one.raw.propose(change(Transition.AUTO, "r2"));
@@ -128,7 +130,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_change_among_other_proposals_holds_up_the_next_one_until_it_is_applied_itself() {
+    void change_in_a_batch_blocks_the_next_change_until_it_is_applied() {
         cluster.elect(1);
         one.raw.propose(List.of(
                 Proposal.of(Bytes.utf8("x")),
@@ -146,7 +148,7 @@ class MembershipTest {
     }
 
     @Test
-    void who_was_removed_is_sent_nothing_and_known_no_more() {
+    void removed_member_is_forgotten_and_gets_no_messages() {
         cluster.elect(1);
         propose(change(Transition.AUTO, "r3"));
         assertThat(one.raw.status().progress()).containsOnlyKeys(ONE, TWO);
@@ -157,7 +159,7 @@ class MembershipTest {
     }
 
     @Test
-    void what_a_smaller_quorum_has_is_committed_and_made_known_as_soon_as_it_is_in_force() {
+    void smaller_quorum_commits_and_announces_entries_as_soon_as_it_takes_effect() {
         Cluster four = new Cluster(4);
         four.elect(1);
         four.isolate(4);
@@ -174,7 +176,7 @@ class MembershipTest {
     }
 
     @Test
-    void what_makes_no_sense_in_the_configuration_has_no_effect() {
+    void change_that_is_invalid_for_the_configuration_has_no_effect() {
         cluster.elect(1);
         propose(V2.LEAVE_JOINT);
         propose(change(Transition.JOINT_EXPLICIT, "r3"));
@@ -195,25 +197,25 @@ class MembershipTest {
         "3, JOINT_IMPLICIT, l1 l2 l3"
     })
     void a_change_that_leaves_no_voter_becomes_an_empty_entry(int size, Transition transition, String changes) {
-        Cluster room = new Cluster(size);
-        Cluster.Member leader = room.member(1);
-        room.elect(1);
+        Cluster nodes = new Cluster(size);
+        Cluster.Member leader = nodes.member(1);
+        nodes.elect(1);
         Configuration before = leader.raw.configuration();
         V2 change = change(transition, changes);
         assertThat(leader.raw.propose(change)).isInstanceOf(ProposeResult.Accepted.class);
-        room.settle();
+        nodes.settle();
         assertThat(leader.events).contains(new RaftEvent.ConfChangeRefused(change, before, "removed all voters"));
         assertThat(leader.applied).containsExactly(Entry.normal(1, 1, Bytes.EMPTY), Entry.normal(1, 2, Bytes.EMPTY));
-        room.propose(1, "x");
-        room.tickAll(1);
-        assertThat(room.members.values()).allSatisfy(member -> {
+        nodes.propose(1, "x");
+        nodes.tickAll(1);
+        assertThat(nodes.members.values()).allSatisfy(member -> {
             assertThat(member.raw.configuration()).isEqualTo(before);
             assertThat(member.data()).containsExactly("x");
         });
     }
 
     @Test
-    void after_a_change_that_was_refused_the_next_one_need_not_wait() {
+    void rejected_change_does_not_block_the_next_one() {
         cluster.elect(1);
         one.raw.propose(change(Transition.AUTO, "r1 r2 r3"));
         one.raw.propose(change(Transition.AUTO, "r3"));
@@ -249,7 +251,7 @@ class MembershipTest {
     }
 
     @Test
-    void who_has_a_committed_change_to_apply_does_not_campaign_before() {
+    void node_campaigns_only_after_applying_a_committed_change() {
         one.log.append(List.of(new Entry(new EntryId(1, 1), Bytes.EMPTY, change(Transition.AUTO, "r3"))));
         one.hardState = new HardState(1, null, 1);
         one.restart(1);

@@ -23,11 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The rules of §5 and figure 2 that {@link ElectionTest} and {@link ReplicationTest} leave open; those of votes, appending and
- * committing are in {@link PaperSection5TwinTest}. {@code paper.tsv} in {@code src/test/rules} says which test holds which rule.
+ * The rules of §5 and figure 2 that {@link ElectionTest} and {@link ReplicationTest} do not cover. The rules for
+ * voting, appending and committing are in {@link PaperSection5TwinTest}. {@code src/test/rules/paper.tsv} maps each
+ * rule to its test.
  */
 class PaperSection5Test {
-    // ---- §5.1 and figure 2: what a replica says, and when
+    // ---- §5.1 and figure 2: messages and when they are sent
 
     @Test
     void followers_and_candidates_send_nothing_between_two_elections() {
@@ -47,7 +48,7 @@ class PaperSection5Test {
     }
 
     @Test
-    void what_an_answer_promises_is_written_by_the_order_that_brings_it() {
+    void response_is_in_the_same_ready_as_the_state_it_depends_on() {
         RawNode voter = new Cluster(3).member(1).raw;
         voter.step(new RequestVote(TWO, ONE, 5, EntryId.ZERO, Campaign.ELECTION));
         Ready vote = voter.ready();
@@ -64,7 +65,7 @@ class PaperSection5Test {
     // ---- §5.2: elections
 
     @Test
-    void a_new_leader_announces_itself_to_all_before_any_time_passes() {
+    void new_leader_announces_itself_immediately() {
         Cluster cluster = new Cluster(3);
         Cluster.Member one = cluster.member(1);
         one.load(4, 0, 1, 4);
@@ -72,7 +73,7 @@ class PaperSection5Test {
         cluster.drain(one);
         cluster.take();
         List<Entry> opening = Script.entries(3, 5);
-        EntryId prev = new EntryId(4, 2); // what follows is where it begins to look for agreement (figure 2, nextIndex)
+        EntryId prev = new EntryId(4, 2); // the first probe starts after the leader's last entry (figure 2, nextIndex)
         assertThat(cluster.answers(new RequestVoteResponse(TWO, ONE, 5, false, true)))
                 .containsExactly(
                         new AppendEntries(ONE, TWO, 5, prev, opening, 0),
@@ -80,7 +81,7 @@ class PaperSection5Test {
     }
 
     @Test
-    void after_a_split_vote_somebody_wins_a_later_term() {
+    void split_vote_is_resolved_in_a_later_term() {
         for (long seed = 1; seed <= 20; seed++) {
             Cluster cluster = new Cluster(4);
             for (Cluster.Member member : cluster.members.values()) {
@@ -178,9 +179,12 @@ class PaperSection5Test {
 
     // ---- §5.4.2: entries of earlier terms
 
-    /** Figure 8, from (c) on: one leads term 4 and has put its entry of term 2 on a majority; five has one of term 3. */
+    /**
+     * Figure 8, from (c) on: node 1 leads term 4 and has replicated its entry of term 2 to a majority. Node 5 has an
+     * entry of term 3.
+     */
     @Test
-    void an_older_entry_on_a_majority_may_still_be_lost() {
+    void entry_of_an_older_term_on_a_majority_can_still_be_lost() {
         Cluster cluster = figure8();
         assertThat(cluster.member(3).terms()).containsExactly(1L, 2L);
         assertThat(cluster.member(1).raw.commit()).isEqualTo(1);
@@ -195,7 +199,7 @@ class PaperSection5Test {
     }
 
     @Test
-    void an_entry_of_its_own_term_on_a_majority_protects_what_precedes_it() {
+    void entry_of_the_current_term_on_a_majority_protects_earlier_entries() {
         Cluster cluster = figure8();
         cluster.heal();
         cluster.isolate(4);
@@ -240,7 +244,7 @@ class PaperSection5Test {
     // ---- §5.5: crashes
 
     @Test
-    void every_message_may_come_twice() {
+    void every_message_can_be_duplicated() {
         Cluster cluster = new Cluster(3);
         cluster.member(1).raw.campaign();
         settleTwice(cluster);
@@ -261,7 +265,7 @@ class PaperSection5Test {
         cluster.members.values().forEach(cluster::drain);
         int delivered = 0;
         for (Message m = cluster.wire.poll(); m != null; m = cluster.wire.poll()) {
-            assertThat(++delivered).as("messages without end").isLessThan(1000);
+            assertThat(++delivered).as("messages delivered without settling").isLessThan(1000);
             cluster.deliver(m);
             cluster.deliver(m);
         }
@@ -271,7 +275,7 @@ class PaperSection5Test {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
-    void a_leader_lasts_if_messages_take_well_below_an_election_timeout(int delay) {
+    void leader_is_stable_if_the_message_delay_is_well_below_the_election_timeout(int delay) {
         for (long seed = 1; seed <= 5; seed++) {
             Cluster cluster = started(seed);
             List<List<Message>> underWay = new ArrayList<>();
@@ -286,7 +290,7 @@ class PaperSection5Test {
     }
 
     @Test
-    void nobody_is_elected_if_messages_take_longer_than_an_election_timeout() {
+    void no_leader_is_elected_if_the_message_delay_exceeds_the_election_timeout() {
         Cluster cluster = started(1);
         run(cluster, new ArrayList<>(), 20, 600);
         assertThat(cluster.members.values())
@@ -300,7 +304,7 @@ class PaperSection5Test {
         return cluster;
     }
 
-    /** Lets time pass while each message takes {@code delay} ticks. */
+    /** Advances time with a message delay of {@code delay} ticks. */
     private static void run(Cluster cluster, List<List<Message>> underWay, int delay, int ticks) {
         for (int i = 0; i < ticks; i++) {
             cluster.members.values().forEach(member -> {

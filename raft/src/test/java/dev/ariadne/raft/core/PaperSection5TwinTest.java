@@ -22,13 +22,19 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The three decisions that §5 is about, over all small cases, against the paper's own words as a twin. */
+/**
+ * Compares the three decisions of §5 (voting, appending, committing) with a direct transcription of the paper, for all
+ * small cases.
+ */
 class PaperSection5TwinTest {
     // ---- §5.2 and §5.4.1: votes
 
-    /** A voter in term 3 is asked by two: all logs up to two entries, votes, leaders, and requests of the terms around. */
+    /**
+     * Node 2 requests a vote from a voter in term 3. Covers all logs of up to two entries, previous votes, known
+     * leaders, and requests in terms 2 to 4.
+     */
     @Test
-    void a_vote_is_given_exactly_where_the_paper_gives_it() {
+    void vote_is_granted_exactly_as_the_paper_specifies() {
         int granted = 0;
         for (long[] log : Script.logs(2, 3)) {
             for (NodeId vote : Arrays.asList(null, TWO, THREE)) {
@@ -44,20 +50,21 @@ class PaperSection5TwinTest {
     }
 
     private static boolean judge(long[] log, NodeId vote, boolean hasLeader, long term, EntryId last) {
-        Cluster room = new Cluster(3);
-        Cluster.Member voter = room.member(1);
+        Cluster nodes = new Cluster(3);
+        Cluster.Member voter = nodes.member(1);
         voter.load(3, 0, log);
         voter.hardState = new HardState(3, vote, 0);
         voter.restart(1);
         if (hasLeader) {
-            room.answers(new Heartbeat(THREE, ONE, 3, 0, 0, 0));
+            nodes.answers(new Heartbeat(THREE, ONE, 3, 0, 0, 0));
         }
         long ownLast = log.length == 0 ? 0 : log[log.length - 1];
         boolean upToDate = last.term() > ownLast || (last.term() == ownLast && last.index() >= log.length);
-        // The paper leaves open who votes once it follows a leader of the term; ours then votes for nobody new.
+        // The paper does not specify whether a node votes once it follows a leader of the term. This library then votes
+        // for no new candidate.
         boolean free = term > 3 || TWO.equals(vote) || (vote == null && !hasLeader);
         boolean granted = term >= 3 && free && upToDate;
-        List<Message> answers = room.answers(new RequestVote(TWO, ONE, term, last, Campaign.ELECTION));
+        List<Message> answers = nodes.answers(new RequestVote(TWO, ONE, term, last, Campaign.ELECTION));
         Supplier<String> which =
                 () -> Arrays.toString(log) + " vote " + vote + " leader " + hasLeader + " term " + term + " " + last;
         Message answer = new RequestVoteResponse(ONE, TWO, term, false, granted);
@@ -69,9 +76,9 @@ class PaperSection5TwinTest {
 
     // ---- §5.3: a follower's log
 
-    /** Every log of a leader against every one that a follower may have, for every message and commit index. */
+    /** Tests every leader log against every possible follower log, for every message and commit index. */
     @Test
-    void a_follower_treats_entries_exactly_as_the_paper_says() {
+    void follower_appends_exactly_as_the_paper_specifies() {
         int cut = 0;
         int refused = 0;
         for (long[] own : Script.logs(3, 2)) {
@@ -95,10 +102,14 @@ class PaperSection5TwinTest {
         assertThat(refused).isGreaterThan(100);
     }
 
-    /** Delivers the leader's entries from {@code prev} to {@code to} for each commit index; returns the log they lead to. */
+    /**
+     * Delivers the leader's entries from {@code prev} to {@code to} with each commit index, and returns the resulting
+     * log.
+     */
     private static long[] append(long[] own, int commit, long[] leaders, int prev, int to) {
         boolean refused = prev > own.length || (prev > 0 && own[prev - 1] != leaders[prev - 1]);
-        // What begins below the commit index is not looked at; the answer says how far the logs are equal anyway.
+        // A message that starts below the commit index is not examined. The response reports the commit index as
+        // matching.
         boolean late = prev < commit;
         long[] then = own;
         for (int i = prev; i < to && !refused && !late; i++) {
@@ -111,11 +122,11 @@ class PaperSection5TwinTest {
         EntryId before = new EntryId(prev == 0 ? 0 : leaders[prev - 1], prev);
         List<Entry> sent = Script.entries(prev + 1, Arrays.copyOfRange(leaders, prev, to));
         for (int leaderCommit = 0; leaderCommit <= leaders.length; leaderCommit++) {
-            Cluster room = new Cluster(3);
-            Cluster.Member follower = room.member(1);
+            Cluster nodes = new Cluster(3);
+            Cluster.Member follower = nodes.member(1);
             follower.load(4, commit, own);
             var message = new AppendEntries(TWO, ONE, 4, before, sent, leaderCommit);
-            var response = (AppendEntriesResponse) room.answers(message).get(0);
+            var response = (AppendEntriesResponse) nodes.answers(message).get(0);
             Supplier<String> which = () -> Arrays.toString(own) + " committed " + commit + " gets " + message;
             assertThat(response.accepted()).as(which).isEqualTo(!refused || late);
             assertThat(response.index()).as(which).isEqualTo(answer);
@@ -128,7 +139,7 @@ class PaperSection5TwinTest {
         return then;
     }
 
-    /** Whether two replicas may have these logs: an entry in both makes them equal up to there. */
+    /** Whether two nodes can have these logs under the Log Matching Property. */
     private static boolean match(long[] left, long[] right) {
         for (int i = shared(left, right); i < Math.min(left.length, right.length); i++) {
             if (left[i] == right[i]) {
@@ -143,11 +154,14 @@ class PaperSection5TwinTest {
         return mismatch < 0 ? left.length : mismatch;
     }
 
-    // ---- §5.4.2: what a leader commits
+    // ---- §5.4.2: commitment
 
-    /** The leader of term 3 has any log of earlier terms, and two entries of its own; two or three followers acknowledge. */
+    /**
+     * The leader of term 3 has any log from earlier terms, plus two entries of its own. Two or three followers
+     * acknowledge.
+     */
     @Test
-    void a_leader_commits_exactly_what_the_paper_lets_it() {
+    void leader_commits_exactly_as_the_paper_specifies() {
         for (int size = 3; size <= 4; size++) {
             for (long[] older : Script.logs(3, 2)) {
                 int end = older.length + 3;
@@ -159,16 +173,16 @@ class PaperSection5TwinTest {
     }
 
     private static void commit(int size, long[] older, int code, int end) {
-        Cluster room = new Cluster(size);
-        Cluster.Member leader = room.member(1);
+        Cluster nodes = new Cluster(size);
+        Cluster.Member leader = nodes.member(1);
         leader.load(2, 0, older);
-        lead(room, leader);
+        lead(nodes, leader);
         leader.raw.propose(Bytes.EMPTY);
-        room.drain(leader);
+        nodes.drain(leader);
         List<Integer> has = new ArrayList<>(List.of(older.length + 2));
         for (int rest = code, id = 2; id <= size; id++, rest /= end) {
             has.add(rest % end);
-            room.deliver(accepted(NodeId.of(id), 3, rest % end));
+            nodes.deliver(accepted(NodeId.of(id), 3, rest % end));
         }
         long committed = 0;
         for (int index = older.length + 1; index <= older.length + 2; index++) {

@@ -28,18 +28,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The rules of §6, and of chapter 4 of the dissertation, that {@link MembershipTest} leaves open. A configuration holds from when its
- * entry is applied, not from when it is appended, as in etcd.
+ * The rules of §6, and of chapter 4 of the dissertation, that {@link MembershipTest} does not cover. As in etcd, a
+ * configuration takes effect when its entry is applied, not when it is appended.
  */
 class PaperSection6Test {
-    /** On the way from one, four and five to one, two and three. */
+    /** The joint configuration between voters 1, 4, 5 and voters 1, 2, 3. */
     private static final Configuration JOINT =
             new Configuration(List.of(ONE, TWO, THREE), List.of(ONE, FOUR, NodeId.of(5)), List.of(), List.of(), false);
 
-    // ---- which configuration holds
+    // ---- the configuration in effect
 
     @Test
-    void a_change_holds_from_when_it_is_applied_at_each_replica_for_itself() {
+    void change_takes_effect_on_each_node_when_that_node_applies_it() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(3);
@@ -54,7 +54,7 @@ class PaperSection6Test {
     }
 
     @Test
-    void who_does_not_know_its_cluster_yet_does_nothing_of_its_own() {
+    void node_with_an_empty_configuration_stays_passive() {
         Cluster cluster = new Cluster(3);
         Cluster.Member nobody = join(cluster, 4, Configuration.of());
         tick(nobody, 100);
@@ -64,7 +64,7 @@ class PaperSection6Test {
         assertThat(nobody.raw.term()).isZero();
     }
 
-    // ---- one voter more or less
+    // ---- adding or removing one voter
 
     @Test
     void a_new_voter_gets_the_whole_log_and_counts() {
@@ -86,7 +86,7 @@ class PaperSection6Test {
     }
 
     @Test
-    void who_catches_up_as_a_learner_holds_nobody_up_and_votes_afterwards() {
+    void learner_catches_up_without_blocking_commits_and_counts_after_promotion() {
         Cluster cluster = new Cluster(1);
         cluster.elect(1);
         Cluster.Member two = join(cluster, 2);
@@ -104,8 +104,8 @@ class PaperSection6Test {
     }
 
     @Test
-    void who_was_removed_and_does_not_know_it_deposes_nobody() {
-        Cluster cluster = Script.room(3, false, true);
+    void removed_node_that_is_unaware_of_its_removal_does_not_depose_the_leader() {
+        Cluster cluster = Script.clusterOf(3, false, true);
         cluster.elect(1);
         cluster.isolate(3);
         changeTo(cluster, cluster.member(1), "r3");
@@ -117,8 +117,8 @@ class PaperSection6Test {
     }
 
     @Test
-    void a_leader_that_stays_after_its_removal_counts_only_others_and_takes_no_proposals() {
-        Cluster cluster = Script.room(
+    void removed_leader_that_stays_does_not_count_itself_and_rejects_proposals() {
+        Cluster cluster = Script.clusterOf(
                 3,
                 c -> new RaftConfig(
                         c.id(), 10, 1, false, false, c.readOption(), 1, false, true, false, false, false, c.limits()));
@@ -141,7 +141,7 @@ class PaperSection6Test {
     // ---- joint configurations
 
     @Test
-    void while_joint_an_election_is_won_exactly_with_a_majority_of_either_half() {
+    void joint_election_is_won_exactly_with_a_majority_of_both_halves() {
         for (int granting = 0; granting < 16; granting++) {
             Cluster cluster = inJoint();
             Cluster.Member one = cluster.member(1);
@@ -152,13 +152,13 @@ class PaperSection6Test {
                 cluster.deliver(new RequestVoteResponse(NodeId.of(2 + i), ONE, 1, false, granted));
             }
             assertThat(one.raw.role())
-                    .as("granted by those of two to five in %s", Integer.toBinaryString(granting))
+                    .as("votes of nodes 2 to 5: %s", Integer.toBinaryString(granting))
                     .isEqualTo(oneOfEither(granting) ? Role.LEADER : Role.FOLLOWER);
         }
     }
 
     @Test
-    void while_joint_an_entry_is_committed_exactly_with_a_majority_of_either_half() {
+    void joint_entry_is_committed_exactly_with_a_majority_of_both_halves() {
         for (int having = 0; having < 16; having++) {
             Cluster cluster = inJoint();
             Cluster.Member one = cluster.member(1);
@@ -168,13 +168,13 @@ class PaperSection6Test {
                     .filter(i -> (chosen >> i & 1) > 0)
                     .forEach(i -> cluster.deliver(accepted(NodeId.of(2 + i), 1, 1)));
             assertThat(one.raw.commit())
-                    .as("on those of two to five in %s", Integer.toBinaryString(having))
+                    .as("acknowledgements of nodes 2 to 5: %s", Integer.toBinaryString(having))
                     .isEqualTo(oneOfEither(having) ? 1 : 0);
         }
     }
 
     @Test
-    void while_joint_a_leader_stays_in_office_exactly_while_it_hears_a_majority_of_either_half() {
+    void joint_leader_stays_exactly_while_it_hears_from_a_majority_of_both_halves() {
         for (int heard = 0; heard < 16; heard++) {
             Cluster cluster = inJoint(true);
             Cluster.Member one = cluster.member(1);
@@ -185,19 +185,22 @@ class PaperSection6Test {
                     .forEach(i -> cluster.deliver(new HeartbeatResponse(NodeId.of(2 + i), ONE, 1, 0, 0)));
             tick(one, 10);
             assertThat(one.raw.role())
-                    .as("heard of those of two to five are %s", Integer.toBinaryString(heard))
+                    .as("responses of nodes 2 to 5: %s", Integer.toBinaryString(heard))
                     .isEqualTo(oneOfEither(heard) ? Role.LEADER : Role.FOLLOWER);
         }
     }
 
-    /** With one itself, which is in both halves, that makes two of three; two and three are the incoming half. */
+    /**
+     * Whether the set has a node from each half. With node 1, which is in both halves, that is a majority of each.
+     * Nodes 2 and 3 are in the incoming half.
+     */
     private static boolean oneOfEither(int set) {
         return (set & 3) > 0 && (set >> 2) > 0;
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 5})
-    void while_joint_a_replica_of_either_half_may_lead_and_all_get_the_log(long id) {
+    void node_of_either_half_can_lead_a_joint_configuration(long id) {
         Cluster cluster = inJoint();
         cluster.elect(id);
         cluster.propose(id, "x");
@@ -220,7 +223,7 @@ class PaperSection6Test {
     }
 
     @Test
-    void neither_half_decides_alone_on_the_way_from_one_cluster_to_another() {
+    void neither_half_commits_alone_while_all_voters_are_replaced() {
         Cluster cluster = new Cluster(2);
         cluster.elect(1);
         join(cluster, 3);
@@ -231,13 +234,13 @@ class PaperSection6Test {
         cluster.tickAll(2);
         cluster.isolate(4);
         cluster.propose(1, "x");
-        assertThat(one.data()).as("one of the two new").isEmpty();
+        assertThat(one.data()).as("only one of the two new voters").isEmpty();
         cluster.heal();
         cluster.tickAll(1);
         assertThat(one.data()).containsExactly("x");
         cluster.isolate(2);
         cluster.propose(1, "y");
-        assertThat(one.data()).as("one of the two old").containsExactly("x");
+        assertThat(one.data()).as("only one of the two old voters").containsExactly("x");
         cluster.heal();
         cluster.tickAll(1);
         assertThat(one.data()).containsExactly("x", "y");

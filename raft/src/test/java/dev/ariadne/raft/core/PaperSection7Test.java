@@ -19,12 +19,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of §7 that {@link SnapshotTest} leaves open. What is in a snapshot, and its pieces, are {@code node}'s. */
+/**
+ * The rules of §7 that {@link SnapshotTest} does not cover. The {@code node} package tests the contents of snapshots
+ * and their chunks.
+ */
 class PaperSection7Test {
     private static final Configuration ALL = Configuration.of(1, 2, 3);
 
     @Test
-    void each_replica_forgets_its_log_for_itself_and_all_go_on() {
+    void each_node_compacts_its_log_independently() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         for (int i = 0; i < 30; i++) {
@@ -42,10 +45,10 @@ class PaperSection7Test {
                 .allSatisfy(member -> assertThat(member.events).noneMatch(RaftEvent.Restored.class::isInstance));
     }
 
-    /** The follower has two entries; a leader that kept the name of the second can still go on from there. */
+    /** The follower has two entries. A leader that still knows the term of the second can continue from there. */
     @ParameterizedTest(name = "compacted to {0}")
     @CsvSource({"1, false", "2, false", "3, true", "5, true"})
-    void a_snapshot_is_sent_exactly_if_the_entry_before_the_next_one_is_forgotten(long compacted, boolean sent) {
+    void snapshot_is_sent_exactly_if_the_entry_before_next_is_compacted(long compacted, boolean sent) {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.propose(1, "a");
@@ -64,7 +67,7 @@ class PaperSection7Test {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 3})
-    void a_snapshot_of_the_leader_even_an_old_one_holds_back_an_election(long index) {
+    void even_a_stale_snapshot_from_the_leader_resets_the_election_timer(long index) {
         Cluster cluster = new Cluster(3);
         Cluster.Member one = cluster.member(1);
         one.load(1, 1, 1);
@@ -77,7 +80,7 @@ class PaperSection7Test {
     }
 
     @Test
-    void who_was_brought_up_by_a_snapshot_may_lead_and_bring_up_others() {
+    void node_restored_from_a_snapshot_can_lead_and_send_snapshots() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(3);
@@ -102,7 +105,7 @@ class PaperSection7Test {
     }
 
     @Test
-    void who_has_forgotten_what_a_leader_sends_again_says_how_far_it_is() {
+    void follower_reports_its_progress_when_sent_compacted_entries() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.lost = m -> m.from().equals(TWO);
@@ -112,15 +115,15 @@ class PaperSection7Test {
         Cluster.Member two = cluster.member(2);
         assertThat(two.raw.commit()).isEqualTo(3);
         compact(two, 3);
-        cluster.member(1).raw.reportUnreachable(TWO); // so that it goes back to what it knows to match
+        cluster.member(1).raw.reportUnreachable(TWO); // makes the leader go back to the match index
         cluster.heal();
         cluster.tickAll(5);
         assertThat(cluster.member(1).raw.status().progress().get(TWO).match()).isEqualTo(3);
     }
 
-    /** Every log, committed as far as may be, gets every snapshot that a leader could have. */
+    /** Sends every snapshot that a leader could have to every log, at every commit index. */
     @Test
-    void a_snapshot_replaces_a_log_exactly_if_it_reaches_beyond_the_commit_index_and_the_log_lacks_its_end() {
+    void snapshot_replaces_the_log_exactly_if_it_is_beyond_the_commit_index_and_the_log_lacks_its_last_entry() {
         int replaced = 0;
         int kept = 0;
         for (long[] own : Script.logs(3, 2)) {

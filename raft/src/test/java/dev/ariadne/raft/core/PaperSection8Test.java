@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of §8, as far as the library has to keep them, that {@link ReadIndexTest} leaves open. That a retried command takes effect
- * once is the store's business.
+ * The library's rules from §8 that {@link ReadIndexTest} does not cover. Deduplicating retried commands is the job of
+ * the store.
  */
 class PaperSection8Test {
     private static final Bytes READ = Bytes.utf8("read");
 
     @Test
-    void a_leader_opens_its_term_with_one_entry_that_does_nothing() {
+    void leader_starts_its_term_with_a_no_op_entry() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.propose(1, "x");
@@ -42,7 +42,7 @@ class PaperSection8Test {
     }
 
     @Test
-    void a_leader_cut_off_from_the_majority_lets_no_read_be_served() {
+    void isolated_leader_serves_no_reads() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.tickAll(1);
@@ -54,7 +54,7 @@ class PaperSection8Test {
         cluster.propose(2, "newer");
         cluster.tickAll(5);
         assertThat(one.reads).isEmpty();
-        for (long ticket = 0; ticket < 3; ticket++) { // answers to what it sent before it was cut off
+        for (long ticket = 0; ticket < 3; ticket++) { // responses to heartbeats from before the partition
             cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, ticket));
         }
         cluster.heal();
@@ -64,7 +64,7 @@ class PaperSection8Test {
     }
 
     @Test
-    void a_read_confirmed_by_the_leader_waits_for_what_was_committed_anywhere_before_it_was_asked() {
+    void read_index_covers_everything_committed_before_the_request() {
         SplittableRandom random = new SplittableRandom(1);
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
@@ -91,10 +91,10 @@ class PaperSection8Test {
     }
 
     @Test
-    void a_single_replica_confirms_its_own_reads_but_not_before_its_first_entry_is_committed() {
+    void single_node_serves_reads_only_after_committing_its_first_entry() {
         Cluster cluster = new Cluster(1);
         Cluster.Member one = cluster.member(1);
-        one.load(1, 0, 1, 1); // both were committed; that this is so was not written when it crashed
+        one.load(1, 0, 1, 1); // both were committed, but the crash lost the commit index
         one.raw.campaign();
         Ready vote = one.raw.ready();
         one.hardState = vote.hardState();
@@ -109,8 +109,9 @@ class PaperSection8Test {
     }
 
     /**
-     * Reads are served under a lease. What the leader says and hears takes a while; from some time on what it says is lost, but it
-     * still hears. The others hear each other at once, and their clocks run faster by as much as was declared.
+     * Reads are served under a lease. Messages to and from the leader are delayed, and at some point its outgoing
+     * messages start to be lost. The other nodes communicate instantly, and their clocks are fast by the configured
+     * drift.
      */
     @Test
     void no_lease_outlives_the_election_of_another_leader() {
@@ -154,7 +155,7 @@ class PaperSection8Test {
         return served;
     }
 
-    /** Delivers what the others say to each other at once, and what the leader says or hears when it is its turn. */
+    /** Delivers messages between followers immediately, and messages to or from the leader after their delay. */
     private static void deliver(Cluster cluster, Deque<List<Message>> slow, boolean isHeard) {
         List<Message> late = new ArrayList<>();
         cluster.lost = m -> (m.from().equals(ONE) || m.to().equals(ONE)) && late.add(m);
@@ -164,7 +165,7 @@ class PaperSection8Test {
     }
 
     @Test
-    void a_command_is_known_committed_by_its_name_and_by_nothing_else() {
+    void proposal_is_committed_only_if_its_term_and_index_are_applied() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(1);

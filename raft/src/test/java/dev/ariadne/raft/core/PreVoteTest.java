@@ -12,15 +12,15 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** Who asks before it campaigns (§9.6 of the dissertation), and a leader that asks whether it still has a quorum (§6.2). */
+/** PreVote (§9.6 of the dissertation) and CheckQuorum (§6.2). */
 class PreVoteTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
 
     @Test
-    void who_is_cut_off_does_not_raise_its_term_and_disturbs_nobody_when_it_is_back() {
-        Cluster cluster = room(true, false);
+    void isolated_node_keeps_its_term_and_does_not_disrupt_the_cluster_on_return() {
+        Cluster cluster = clusterOf(true, false);
         cluster.elect(1);
         cluster.isolate(3);
         cluster.tickAll(100);
@@ -34,8 +34,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_pre_vote_changes_neither_term_nor_vote_and_is_given_to_any_number() {
-        Cluster cluster = room(true, false);
+    void pre_vote_changes_neither_term_nor_vote_and_is_granted_to_several_candidates() {
+        Cluster cluster = clusterOf(true, false);
         Cluster.Member one = cluster.member(1);
         one.load(3, 0, 1, 3);
         one.hardState = new HardState(3, THREE, 0);
@@ -50,8 +50,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_pre_vote_is_no_vote() {
-        Cluster cluster = room(true, false);
+    void pre_vote_does_not_count_as_a_vote() {
+        Cluster cluster = clusterOf(true, false);
         Cluster.Member one = cluster.member(1);
         one.raw.campaign();
         cluster.drain(one);
@@ -64,8 +64,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_question_about_the_voters_own_term_is_answered_like_a_request_for_its_vote() {
-        Cluster cluster = room(true, false);
+    void pre_vote_for_the_current_term_is_decided_like_a_vote() {
+        Cluster cluster = clusterOf(true, false);
         Cluster.Member one = cluster.member(1);
         one.hardState = new HardState(4, THREE, 0);
         one.restart(1);
@@ -76,8 +76,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_question_about_a_term_that_has_passed_is_refused_and_the_term_told() {
-        Cluster cluster = room(true, false);
+    void pre_vote_for_an_old_term_is_rejected_with_the_current_term() {
+        Cluster cluster = clusterOf(true, false);
         Cluster.Member one = cluster.member(1);
         one.load(4, 0);
         RequestVote request = new RequestVote(TWO, ONE, 3, new EntryId(3, 9), Campaign.PRE_ELECTION);
@@ -89,7 +89,7 @@ class PreVoteTest {
 
     @Test
     void a_leader_without_a_quorum_steps_down_and_one_with_a_quorum_does_not() {
-        Cluster cluster = room(false, true);
+        Cluster cluster = clusterOf(false, true);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         cluster.isolate(3);
@@ -104,8 +104,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_leader_counts_as_heard_by_itself_however_slow_its_disk_is() {
-        Cluster cluster = room(false, true);
+    void leader_counts_itself_as_active_even_with_a_slow_disk() {
+        Cluster cluster = clusterOf(false, true);
         RawNode one = cluster.member(1).raw;
         one.campaign();
         one.step(new RequestVoteResponse(ONE, ONE, 1, false, true));
@@ -119,8 +119,8 @@ class PreVoteTest {
     }
 
     @Test
-    void who_has_heard_a_leader_lately_ignores_candidates_whatever_their_term() {
-        Cluster cluster = room(false, true);
+    void follower_with_a_live_leader_ignores_candidates_of_any_term() {
+        Cluster cluster = clusterOf(false, true);
         cluster.elect(1);
         Cluster.Member two = cluster.member(2);
         RequestVote request = new RequestVote(THREE, TWO, 7, new EntryId(1, 9), Campaign.ELECTION);
@@ -134,8 +134,8 @@ class PreVoteTest {
     }
 
     @Test
-    void a_leader_that_a_term_has_passed_by_is_told() {
-        Cluster cluster = room(false, true);
+    void stale_leader_is_sent_the_newer_term() {
+        Cluster cluster = clusterOf(false, true);
         cluster.member(1).load(5, 0);
         assertThat(cluster.answers(new Heartbeat(TWO, ONE, 3, 0, 0, 0)))
                 .containsExactly(new AppendEntriesResponse(ONE, TWO, 5, true, 0, EntryId.ZERO));
@@ -147,7 +147,7 @@ class PreVoteTest {
         }
     }
 
-    private static Cluster room(boolean preVote, boolean checkQuorum) {
+    private static Cluster clusterOf(boolean preVote, boolean checkQuorum) {
         return new Cluster(3, id -> Cluster.config(id, preVote, checkQuorum, ReadOption.SAFE, Limits.NONE));
     }
 }

@@ -17,7 +17,7 @@ class ProgressTest {
     }
 
     @Test
-    void a_probe_waits_for_an_answer_after_each_message() {
+    void probe_waits_for_a_response_after_each_message() {
         Progress peer = new Progress(0, 5, WINDOW_OF_THREE);
         assertThat(peer.isPaused()).isFalse();
         peer.sent(3, 10, 0);
@@ -28,7 +28,7 @@ class ProgressTest {
     }
 
     @Test
-    void replication_runs_ahead_of_the_answers_until_the_window_is_full() {
+    void replication_streams_until_the_window_is_full() {
         Progress peer = replicating(4, 2);
         peer.sent(2, 10, 0);
         assertThat(peer.next()).isEqualTo(7);
@@ -40,7 +40,7 @@ class ProgressTest {
     }
 
     @Test
-    void an_empty_message_takes_no_room_in_the_window() {
+    void empty_message_does_not_use_the_window() {
         Progress peer = replicating(4, 2);
         peer.sent(0, 0, 0);
         assertThat(peer.view().inflight()).isZero();
@@ -48,29 +48,30 @@ class ProgressTest {
     }
 
     @Test
-    void a_probe_without_entries_is_no_reason_to_wait() {
+    void empty_probe_does_not_pause_sending() {
         Progress peer = new Progress(4, 5, WINDOW_OF_THREE);
         peer.sent(0, 0, 4);
         assertThat(peer.isPaused()).isFalse();
     }
 
-    @ParameterizedTest(name = "told {0} of a log sent before {1}, then {2} is committed")
+    @ParameterizedTest(name = "sent commit {0}, next {1}, new commit {2}")
     @CsvSource({
         "4, 10, 5, true",
-        "4, 10, 4, false", // no news
+        "4, 10, 4, false", // unchanged
         "4, 10, 3, false",
         "8, 10, 9, true",
-        "9, 10, 12, false", // has been told of all that it has got
+        "9, 10, 12, false", // the follower can already commit every entry it was sent
         "10, 10, 12, false",
     })
-    void a_commit_index_is_of_use_if_it_is_news_about_what_was_sent(long told, long next, long commit, boolean useful) {
+    void commit_index_is_useful_if_it_commits_more_of_the_sent_entries(
+            long told, long next, long commit, boolean useful) {
         Progress peer = new Progress(0, next, WINDOW_OF_THREE);
         peer.sentCommit(told);
         assertThat(peer.canUseCommit(commit)).isEqualTo(useful);
     }
 
     @Test
-    void a_commit_index_that_may_have_got_lost_with_the_entries_is_news_again() {
+    void commit_index_is_resent_if_it_may_have_been_lost() {
         Progress unreachable = replicating(5, 3);
         unreachable.sent(4, 10, 7);
         unreachable.becomeProbe();
@@ -84,7 +85,7 @@ class ProgressTest {
     }
 
     @Test
-    void nothing_is_sent_while_a_snapshot_is_on_its_way() {
+    void nothing_is_sent_while_a_snapshot_is_in_flight() {
         Progress peer = new Progress(1, 5, WINDOW_OF_THREE);
         peer.becomeSnapshot(10);
         peer.resume();
@@ -103,18 +104,18 @@ class ProgressTest {
 
     @ParameterizedTest(name = "probing, match {0}, next {1}: {2} rejected with hint {3}")
     @CsvSource({
-        "0, 10, 9, 8, true, 9", // one below what was sent
+        "0, 10, 9, 8, true, 9", // one entry before the rejected probe
         "0, 10, 9, 2, true, 3", // as far back as the hint says
         "0, 10, 9, 9, true, 9", // but always at least one
         "0, 10, 9, 99, true, 9",
         "0, 10, 9, 0, true, 1",
-        "5, 10, 9, 2, true, 6", // never below what is known to match
-        "0, 10, 8, 2, false, 10", // not what was sent last
+        "5, 10, 9, 2, true, 6", // never below the match index
+        "0, 10, 8, 2, false, 10", // not the latest probe
         "0, 10, 10, 2, false, 10",
         "5, 10, 5, 2, false, 10",
         "0, 1, 0, 0, true, 1",
     })
-    void a_rejected_probe_moves_back(long match, long next, long rejected, long hint, boolean counts, long then) {
+    void rejected_probe_moves_next_back(long match, long next, long rejected, long hint, boolean counts, long then) {
         Progress peer = new Progress(match, next, WINDOW_OF_THREE);
         peer.pause();
         assertThat(peer.rejected(rejected, hint)).isEqualTo(counts);
@@ -124,7 +125,7 @@ class ProgressTest {
 
     @ParameterizedTest(name = "replicating, match 5, next 10: {0} rejected")
     @CsvSource({"4, false, 10", "5, false, 10", "6, true, 6", "9, true, 6", "12, true, 6"})
-    void a_rejection_while_replicating_goes_back_to_what_matches(long rejected, boolean counts, long then) {
+    void rejection_while_replicating_moves_next_back_to_the_match_index(long rejected, boolean counts, long then) {
         Progress peer = replicating(5, 3);
         peer.sent(4, 10, 0);
         assertThat(peer.rejected(rejected, rejected - 1)).isEqualTo(counts);
@@ -134,7 +135,7 @@ class ProgressTest {
 
     @ParameterizedTest(name = "{0}, match 1, pending {1}")
     @CsvSource({"REPLICATE, 0, 2", "SNAPSHOT, 10, 11", "SNAPSHOT, 0, 2", "PROBE, 0, 2"})
-    void probing_begins_after_what_the_follower_is_known_to_have_got(ProgressState from, long pending, long next) {
+    void probing_starts_after_the_match_index_or_the_pending_snapshot(ProgressState from, long pending, long next) {
         Progress peer = new Progress(1, 5, WINDOW_OF_THREE);
         switch (from) {
             case PROBE -> peer.pause();
@@ -169,7 +170,7 @@ class ProgressTest {
     }
 
     @Test
-    void an_acknowledgement_frees_the_messages_it_answers() {
+    void acknowledgement_frees_the_messages_that_it_covers() {
         Progress peer = replicating(4, 2);
         peer.sent(2, 10, 0);
         peer.sent(2, 10, 0);

@@ -17,7 +17,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What those who watch a replica are told, where etcd's log lines say nothing of it. */
+/** Tests the events that have no counterpart in etcd's log lines. */
 class RaftEventTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -27,7 +27,7 @@ class RaftEventTest {
     private final Cluster.Member two = cluster.member(2);
 
     @Test
-    void an_election_shows_whom_each_votes_for_and_whom_it_finds_leading() {
+    void election_emits_vote_and_leader_events() {
         cluster.elect(1);
         assertThat(one.events)
                 .contains(new RaftEvent.VoteCast(1, ONE))
@@ -36,7 +36,7 @@ class RaftEventTest {
     }
 
     @Test
-    void a_proposal_shows_where_it_is_appended_and_where_committed() {
+    void proposal_emits_append_and_commit_events() {
         cluster.elect(1);
         cluster.tickAll(1);
         cluster.members.values().forEach(member -> member.events.clear());
@@ -45,11 +45,11 @@ class RaftEventTest {
         assertThat(one.events).containsExactly(new Appended(Role.LEADER, entries), new Committed(1, 2));
         assertThat(two.events).containsExactly(new Appended(Role.FOLLOWER, entries), new Committed(1, 2));
         cluster.tickAll(1);
-        assertThat(two.events).as("no news").hasSize(2);
+        assertThat(two.events).as("no further events").hasSize(2);
     }
 
     @Test
-    void a_snapshot_shows_the_log_that_it_replaces() {
+    void restore_event_describes_the_replaced_log() {
         List<Entry> entries = List.of(Entry.normal(1, 1, Bytes.EMPTY), Entry.normal(1, 2, Bytes.EMPTY));
         two.raw.step(new AppendEntries(ONE, TWO, 1, EntryId.ZERO, entries, 1));
         Snapshot snapshot = new Snapshot(new EntryId(1, 9), Configuration.of(1, 2, 3));
@@ -59,17 +59,19 @@ class RaftEventTest {
     }
 
     @Test
-    void a_report_shows_what_became_of_a_snapshot() {
+    void snapshot_report_event_includes_the_outcome() {
         for (boolean delivered : new boolean[] {true, false}) {
-            Cluster room = new Cluster(3);
-            Cluster.Member leader = room.member(1);
-            room.isolate(2);
-            room.elect(1);
+            Cluster nodes = new Cluster(3);
+            Cluster.Member leader = nodes.member(1);
+            nodes.isolate(2);
+            nodes.elect(1);
             leader.log.snapshotTaken(new Snapshot(new EntryId(1, 1), Configuration.of(1, 2, 3)));
             leader.log.compact(1);
-            room.heal();
-            room.deliver(new Message.AppendEntriesResponse(TWO, ONE, 1, false, 0, EntryId.ZERO));
-            assertThat(room.take()).hasOnlyElementsOfType(InstallSnapshot.class).hasSize(1);
+            nodes.heal();
+            nodes.deliver(new Message.AppendEntriesResponse(TWO, ONE, 1, false, 0, EntryId.ZERO));
+            assertThat(nodes.take())
+                    .hasOnlyElementsOfType(InstallSnapshot.class)
+                    .hasSize(1);
             leader.raw.reportSnapshot(TWO, delivered);
             ProgressView after = new ProgressView(ProgressState.PROBE, 0, delivered ? 2 : 1, false, 0, true, 0, false);
             assertThat(leader.events).last().isEqualTo(new SnapshotReported(TWO, delivered, after));

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the tables of rules honest: they may name no test that is not there. */
+/** Checks that the rule tables name only tests that exist. */
 class RaftRulesTest {
     private static final Pattern NAMED = Pattern.compile("\\b(\\w+Test)\\.(\\w+)");
 
     @Test
-    void every_test_that_the_tables_of_rules_name_exists() throws IOException {
+    void every_test_named_in_the_rule_tables_exists() throws IOException {
         Path top = Path.of(System.getProperty("ariadne.top", ".."));
         List<String> tests = sources(top.resolve("raft/src/test/java"));
         List<MatchResult> named = NAMED.matcher(Files.readString(top.resolve("raft/src/test/rules/paper.tsv"))

@@ -40,7 +40,7 @@ class RaftTest {
     }
 
     @Test
-    void a_follower_refuses_proposals_and_names_the_leader() {
+    void follower_rejects_proposals_and_names_the_leader() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         assertThat(cluster.member(2).raw.propose(Bytes.utf8("x")))
@@ -48,7 +48,7 @@ class RaftTest {
     }
 
     @Test
-    void a_follower_that_may_passes_proposals_on_and_hears_no_more_of_them_than_any_other() {
+    void follower_forwards_proposals_if_forwarding_is_enabled() {
         Cluster cluster = new Cluster(3, RaftConfig::defaults);
         List<Proposal> proposals = List.of(Proposal.of(Bytes.utf8("x")), Proposal.of(Bytes.utf8("y")));
         RawNode two = cluster.member(2).raw;
@@ -65,7 +65,7 @@ class RaftTest {
     }
 
     @Test
-    void a_leader_that_refuses_what_was_passed_on_tells_its_owner_and_not_the_follower() {
+    void leader_reports_a_rejected_forwarded_proposal_only_to_its_caller() {
         Cluster cluster = new Cluster(3, RaftConfig::defaults);
         cluster.elect(1);
         cluster.tickAll(1);
@@ -79,7 +79,7 @@ class RaftTest {
     }
 
     @Test
-    void who_follows_nobody_any_more_passes_on_nothing() {
+    void pre_candidate_does_not_forward_proposals() {
         Cluster cluster = new Cluster(3, RaftConfig::defaults);
         cluster.elect(1);
         cluster.tickAll(1);
@@ -91,7 +91,7 @@ class RaftTest {
     }
 
     @Test
-    void a_vote_is_given_once_a_term() { // §5.2
+    void node_votes_for_one_candidate_per_term() { // §5.2
         Cluster cluster = new Cluster(3);
         cluster.deliver(new RequestVote(TWO, ONE, 5, EntryId.ZERO, Campaign.ELECTION));
         cluster.deliver(new RequestVote(THREE, ONE, 5, EntryId.ZERO, Campaign.ELECTION));
@@ -131,7 +131,7 @@ class RaftTest {
     }
 
     @Test
-    void a_vote_counts_only_in_the_campaign_it_was_given_for() {
+    void vote_counts_only_in_its_own_campaign() {
         Cluster cluster = new Cluster(3);
         Cluster.Member candidate = cluster.member(1);
         candidate.raw.campaign();
@@ -205,7 +205,7 @@ class RaftTest {
         cluster.wire.removeIf(m -> !(m instanceof RequestVoteResponse));
         cluster.deliver(cluster.wire.poll());
         assertThat(one.raw.role()).isEqualTo(Role.LEADER);
-        // two holds the old entry of term 1 but not yet the leader's own of term 3
+        // Node 2 has the old entry of term 1, but not yet the leader's entry of term 3.
         cluster.deliver(new AppendEntriesResponse(TWO, ONE, 3, true, 2, EntryId.ZERO));
         assertThat(one.raw.commit()).isEqualTo(1);
         cluster.settle();
@@ -214,7 +214,7 @@ class RaftTest {
     }
 
     @Test
-    void a_deposed_leader_gives_up_what_it_never_committed() { // §5.3
+    void deposed_leader_discards_its_uncommitted_entries() { // §5.3
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(1);
@@ -229,7 +229,7 @@ class RaftTest {
     }
 
     @Test
-    void an_old_short_message_does_not_cut_off_newer_entries() { // §5.3
+    void stale_short_append_does_not_truncate_newer_entries() { // §5.3
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.propose(1, "a");
@@ -285,7 +285,9 @@ class RaftTest {
     }
 
     @Test
-    void entries_replaced_and_put_back_are_not_durable_by_an_old_answer() { // etcd's ABA race of asynchronous storage
+    void stale_storage_acknowledgement_does_not_cover_entries_that_were_replaced_and_restored() { // etcd's ABA race
+        // of asynchronous
+        // storage
         Cluster cluster = new Cluster(3);
         RawNode raw = cluster.member(1).raw;
         Entry original = Entry.normal(1, 1, Bytes.utf8("a"));
@@ -296,7 +298,7 @@ class RaftTest {
         raw.step(new AppendEntries(TWO, ONE, 3, EntryId.ZERO, List.of(original), 1));
         Ready third = raw.ready();
         raw.persisted(first.ticket());
-        assertThat(raw.hasReady()).isFalse(); // nothing may be applied: the disk still goes a/b/a
+        assertThat(raw.hasReady()).isFalse(); // nothing may be applied: the disk has yet to write b and then a again
         raw.persisted(second.ticket());
         assertThat(raw.hasReady()).isFalse();
         cluster.member(1).log.append(third.entries());
@@ -305,7 +307,7 @@ class RaftTest {
     }
 
     @Test
-    void entries_of_an_older_term_become_durable_with_the_next_order() {
+    void entries_of_an_older_term_become_durable_with_the_next_ready() {
         Cluster cluster = new Cluster(3);
         RawNode raw = cluster.member(1).raw;
         Entry entry = Entry.normal(1, 1, Bytes.utf8("a"));

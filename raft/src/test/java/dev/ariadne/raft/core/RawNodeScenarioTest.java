@@ -30,27 +30,27 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * The door to the core, where {@link RawNodeTest} leaves it open. Of etcd's tests of {@code Node} this project needs none that are
- * about its goroutine: there is no blocking proposal, no context to cancel, no channel to stop; {@code raft.node} has an actor of its
- * own in its place, with its own tests.
+ * Cases of {@link RawNode} that {@link RawNodeTest} does not cover. etcd's tests of the {@code Node} goroutine have no
+ * counterpart here, because there are no blocking proposals, contexts or channels. {@code raft.node} has its own actor
+ * and its own tests.
  */
 class RawNodeScenarioTest {
-    private static final NodeId STRANGER = NodeId.of(9);
+    private static final NodeId NON_MEMBER = NodeId.of(9);
 
     @Test
-    void no_answer_of_a_stranger_is_believed_and_every_request_of_one_is_taken() {
+    void all_responses_from_non_members_are_dropped_and_all_their_requests_accepted() {
         List<Message> answers = List.of(
-                new RequestVoteResponse(STRANGER, ONE, 5, false, true),
-                new RequestVoteResponse(STRANGER, ONE, 5, true, false),
-                new AppendEntriesResponse(STRANGER, ONE, 5, true, 1, EntryId.ZERO),
-                new HeartbeatResponse(STRANGER, ONE, 5, 1, 1),
-                new ReadIndexResponse(STRANGER, ONE, 5, 1, Bytes.EMPTY));
+                new RequestVoteResponse(NON_MEMBER, ONE, 5, false, true),
+                new RequestVoteResponse(NON_MEMBER, ONE, 5, true, false),
+                new AppendEntriesResponse(NON_MEMBER, ONE, 5, true, 1, EntryId.ZERO),
+                new HeartbeatResponse(NON_MEMBER, ONE, 5, 1, 1),
+                new ReadIndexResponse(NON_MEMBER, ONE, 5, 1, Bytes.EMPTY));
         List<Message> requests = List.of(
-                new RequestVote(STRANGER, ONE, 5, EntryId.ZERO, Campaign.ELECTION),
-                new AppendEntries(STRANGER, ONE, 5, EntryId.ZERO, List.of(), 0),
-                new Heartbeat(STRANGER, ONE, 5, 0, 0, 0),
-                new InstallSnapshot(STRANGER, ONE, 5, new Snapshot(new EntryId(5, 1), Configuration.of(1))),
-                new Message.TimeoutNow(STRANGER, ONE, 5));
+                new RequestVote(NON_MEMBER, ONE, 5, EntryId.ZERO, Campaign.ELECTION),
+                new AppendEntries(NON_MEMBER, ONE, 5, EntryId.ZERO, List.of(), 0),
+                new Heartbeat(NON_MEMBER, ONE, 5, 0, 0, 0),
+                new InstallSnapshot(NON_MEMBER, ONE, 5, new Snapshot(new EntryId(5, 1), Configuration.of(1))),
+                new Message.TimeoutNow(NON_MEMBER, ONE, 5));
         for (Message answer : answers) {
             RawNode one = new Cluster(3).member(1).raw;
             assertThat(one.step(answer)).as("%s", answer).isEqualTo(Stepped.UNKNOWN_PEER);
@@ -64,7 +64,7 @@ class RawNodeScenarioTest {
     }
 
     @Test
-    void an_order_repeats_nothing_of_the_one_before_it() {
+    void ready_repeats_nothing_from_the_previous_ready() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         RawNode one = cluster.member(1).raw;
@@ -92,7 +92,7 @@ class RawNodeScenarioTest {
     }
 
     @Test
-    void a_status_says_where_a_replica_stands_and_on_a_leader_where_all_do() {
+    void status_describes_the_node_and_on_a_leader_all_members() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         cluster.isolate(3);
@@ -120,9 +120,9 @@ class RawNodeScenarioTest {
         assertThat(two.progress()).isEmpty();
     }
 
-    /** A storage may return more than the bytes it was asked for; etcd once skipped an entry for that. */
+    /** A storage may return more bytes than requested. etcd once skipped an entry because of that. */
     @Test
-    void a_storage_that_returns_more_than_fits_makes_no_entry_be_skipped_or_repeated() {
+    void storage_that_exceeds_the_size_limit_causes_no_skipped_or_repeated_entry() {
         MemoryLog disk = new MemoryLog(new Snapshot(EntryId.ZERO, Configuration.of(1)), EntryId.ZERO, List.of());
         for (int i = 1; i <= 11; i++) {
             disk.append(List.of(Entry.normal(1, i, Bytes.wrap(new byte[100]))));
@@ -142,7 +142,7 @@ class RawNodeScenarioTest {
         }
     }
 
-    /** Returns one entry more than fits, if it was asked for that. */
+    /** Returns one more entry than fits in the size limit, if the range has one. */
     private record Generous(MemoryLog disk) implements LogStorage {
         @Override
         public List<Entry> entries(long from, long to, long maxBytes) {

@@ -32,7 +32,7 @@ class RawNodeTest {
     private static final NodeId TWO = NodeId.of(2);
     private static final Snapshot SNAPSHOT = new Snapshot(new EntryId(1, 4), Configuration.of(1, 2, 3));
 
-    /** One message of each kind, from two to one, and of term one. */
+    /** One message of each kind, from node 2 to node 1, in term 1. */
     private static final List<Message> FOR_THE_CORE = List.of(
             new RequestVote(TWO, ONE, 1, EntryId.ZERO, Campaign.ELECTION),
             new RequestVoteResponse(TWO, ONE, 1, false, true),
@@ -52,10 +52,10 @@ class RawNodeTest {
             new SnapshotChunkResponse(TWO, ONE, 1, SNAPSHOT.last(), 0, 1));
 
     @Test
-    void the_core_takes_every_kind_of_message_but_those_of_the_transfer() {
+    void core_accepts_every_message_kind_except_snapshot_chunks() {
         assertThat(Stream.concat(FOR_THE_CORE.stream(), NOT_FOR_THE_CORE.stream())
                         .map(Object::getClass))
-                .as("a new kind of message belongs into one of the lists")
+                .as("a new kind of message must be added to one of the lists")
                 .containsExactlyInAnyOrder(Message.class.getPermittedSubclasses());
         for (Message message : FOR_THE_CORE) {
             new Cluster(3).member(1).raw.step(message);
@@ -67,7 +67,7 @@ class RawNodeTest {
     }
 
     @Test
-    void there_is_nothing_to_do_after_a_start_or_after_all_was_done() {
+    void idle_node_has_no_ready() {
         Cluster cluster = new Cluster(3);
         assertThat(cluster.member(1).raw.hasReady()).isFalse();
         cluster.elect(1);
@@ -80,7 +80,7 @@ class RawNodeTest {
     }
 
     @Test
-    void an_answer_of_the_storage_counts_for_nothing_once_other_leaders_have_rewritten_the_log() {
+    void storage_acknowledgement_is_ignored_after_other_leaders_rewrote_the_log() {
         Cluster.Member one = new Cluster(3).member(1);
         RawNode raw = one.raw;
         Entry first = Entry.normal(2, 1, Bytes.utf8("x"));
@@ -99,7 +99,7 @@ class RawNodeTest {
     }
 
     @Test
-    void a_restart_applies_again_what_was_committed() {
+    void restart_applies_committed_entries_again() {
         Cluster.Member one = new Cluster(3).member(1);
         one.load(2, 2, 1, 1, 2);
         Ready ready = one.raw.ready();
@@ -111,7 +111,7 @@ class RawNodeTest {
     }
 
     @Test
-    void a_restart_goes_on_behind_the_snapshot() {
+    void restart_applies_only_the_entries_after_the_snapshot() {
         Cluster.Member one = new Cluster(3).member(1);
         one.log.reset(SNAPSHOT);
         one.load(2, 5, 2, 2);
@@ -120,7 +120,7 @@ class RawNodeTest {
     }
 
     @Test
-    void committed_entries_come_in_pieces_and_none_is_left_out() {
+    void committed_entries_are_paginated_without_gaps() {
         Cluster.Member one = new Cluster(3).member(1);
         for (int i = 1; i <= 10; i++) {
             one.log.append(List.of(Entry.normal(1, i, Bytes.wrap(new byte[4]))));
@@ -143,7 +143,7 @@ class RawNodeTest {
     }
 
     @Test
-    void terms_votes_and_entries_need_a_sync_and_a_commit_index_alone_does_not() {
+    void terms_votes_and_entries_require_a_sync_but_the_commit_index_does_not() {
         RawNode raw = new Cluster(3).member(1).raw;
         raw.step(new Heartbeat(TWO, ONE, 3, 0, 0, 0));
         assertThat(raw.ready().mustSync()).as("term").isTrue();
@@ -160,7 +160,7 @@ class RawNodeTest {
     }
 
     @Test
-    void proposals_are_named_by_term_and_index() {
+    void proposals_are_identified_by_term_and_index() {
         Cluster cluster = new Cluster(1);
         cluster.elect(1);
         assertThat(cluster.member(1).raw.propose(Bytes.utf8("x"))).isEqualTo(new Accepted(new EntryId(1, 2)));
@@ -168,34 +168,34 @@ class RawNodeTest {
     }
 
     @Test
-    void a_message_for_somebody_else_is_a_mistake() {
+    void message_for_another_node_throws() {
         RawNode raw = new Cluster(3).member(1).raw;
         assertThatThrownBy(() -> raw.step(new Heartbeat(ONE, TWO, 1, 0, 0, 0))).hasMessageContaining("delivered to 1");
     }
 
     @Test
-    void answers_are_believed_of_members_only_and_requests_of_anybody() {
+    void responses_are_accepted_only_from_members_and_requests_from_any_node() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         RawNode raw = cluster.member(1).raw;
-        NodeId stranger = NodeId.of(9);
+        NodeId nonMember = NodeId.of(9);
         for (Message answer : List.of(
-                new RequestVoteResponse(stranger, ONE, 7, false, true),
-                new AppendEntriesResponse(stranger, ONE, 7, true, 1, EntryId.ZERO),
-                new HeartbeatResponse(stranger, ONE, 7, 0, 0),
-                new Message.ReadIndexResponse(stranger, ONE, 7, 1, Bytes.EMPTY),
-                new SnapshotChunkResponse(stranger, ONE, 7, SNAPSHOT.last(), 0, 1))) {
+                new RequestVoteResponse(nonMember, ONE, 7, false, true),
+                new AppendEntriesResponse(nonMember, ONE, 7, true, 1, EntryId.ZERO),
+                new HeartbeatResponse(nonMember, ONE, 7, 0, 0),
+                new Message.ReadIndexResponse(nonMember, ONE, 7, 1, Bytes.EMPTY),
+                new SnapshotChunkResponse(nonMember, ONE, 7, SNAPSHOT.last(), 0, 1))) {
             assertThat(raw.step(answer)).as("%s", answer).isEqualTo(RawNode.Stepped.UNKNOWN_PEER);
             assertThat(raw.term()).isEqualTo(1);
         }
-        assertThat(raw.step(new Heartbeat(stranger, ONE, 7, 0, 0, 0))).isEqualTo(RawNode.Stepped.TAKEN);
+        assertThat(raw.step(new Heartbeat(nonMember, ONE, 7, 0, 0, 0))).isEqualTo(RawNode.Stepped.TAKEN);
         assertThat(raw.term()).isEqualTo(7);
         assertThat(raw.step(new Message.Propose(TWO, ONE, List.of(Proposal.EMPTY))))
                 .isEqualTo(RawNode.Stepped.PROPOSAL_REFUSED);
     }
 
     @Test
-    void a_replica_that_has_the_id_of_another_which_is_the_member_does_not_campaign() {
+    void node_whose_id_belongs_to_another_member_does_not_campaign() {
         Cluster cluster = new Cluster(1);
         RawNode raw = cluster.member(1).raw;
         raw.setItself(false);
@@ -208,7 +208,7 @@ class RawNodeTest {
     }
 
     @Test
-    void two_leaders_of_one_term_are_noticed() {
+    void two_leaders_in_one_term_are_detected() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         Message other = new Heartbeat(NodeId.of(3), TWO, 1, 0, 0, 0);
@@ -218,14 +218,14 @@ class RawNodeTest {
     }
 
     @Test
-    void equal_draws_and_inputs_give_equal_outputs() {
+    void same_seed_and_inputs_give_the_same_outputs() {
         for (long seed = 1; seed <= 20; seed++) {
             assertThat(outputs(seed)).isEqualTo(outputs(seed)).hasSizeGreaterThan(50);
         }
         assertThat(outputs(1)).isNotEqualTo(outputs(2));
     }
 
-    /** All that one replica says and hears in a run that the seed decides. */
+    /** Returns the {@code Ready} batches and events of one node in the run with this seed. */
     private static List<Object> outputs(long seed) {
         ChaosRun run = new ChaosRun(3, seed);
         run.disturb(3000);
@@ -235,7 +235,7 @@ class RawNodeTest {
     }
 
     @Test
-    void the_defaults_make_a_cluster_that_elects_and_commits() {
+    void default_configuration_elects_and_commits() {
         Cluster cluster = new Cluster(3, RaftConfig::defaults);
         cluster.tickAll(25);
         long leader = cluster.leader().id.value();
@@ -246,7 +246,7 @@ class RawNodeTest {
     }
 
     @Test
-    void a_configuration_that_makes_no_sense_is_refused() {
+    void invalid_configuration_is_rejected() {
         for (Runnable wrong : Arrays.<Runnable>asList(
                 () -> config(10, 0, 1),
                 () -> config(3, 3, 1),
@@ -259,11 +259,11 @@ class RawNodeTest {
                 () -> new Limits(1, 1, 1, 1, 0))) {
             assertThatThrownBy(wrong::run)
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageMatching("\\w+ -?\\d.*");
+                    .hasMessageMatching("\\w+ is -?\\d+, but must .*");
         }
         assertThatThrownBy(() -> Cluster.config(ONE, true, false, ReadOption.LEASE, Limits.NONE))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("reads under a lease need the leader to check its quorum");
+                .hasMessage("lease reads require checkQuorum");
     }
 
     private static RaftConfig config(int electionTicks, int heartbeatTicks, int driftTicks) {

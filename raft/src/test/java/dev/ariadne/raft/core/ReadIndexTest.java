@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Reads that need no entry: §6.4 of the dissertation. The leader is one of three; elections take ten ticks, clocks drift by one. */
+/**
+ * Reads that bypass the log (§6.4 of the dissertation). There are three nodes, the election timeout is ten ticks, and
+ * the clock drift is one tick.
+ */
 class ReadIndexTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -24,7 +27,7 @@ class ReadIndexTest {
     private static final Bytes B = Bytes.utf8("b");
 
     @Test
-    void a_read_waits_for_a_quorum_to_answer_a_heartbeat_sent_after_it() {
+    void read_waits_for_a_quorum_to_acknowledge_a_later_heartbeat() {
         Cluster cluster = led(ReadOption.SAFE);
         read(cluster, A);
         assertThat(cluster.take())
@@ -37,12 +40,12 @@ class ReadIndexTest {
     }
 
     @Test
-    void a_late_answer_to_an_earlier_heartbeat_confirms_no_later_read() {
+    void late_response_to_an_earlier_heartbeat_does_not_confirm_a_later_read() {
         Cluster cluster = led(ReadOption.SAFE);
         read(cluster, A);
         read(cluster, B);
         HeartbeatResponse toFirst = new HeartbeatResponse(TWO, ONE, 1, 1, 0);
-        cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 0)); // to one from before both
+        cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 0)); // a heartbeat from before both reads
         assertThat(cluster.member(1).reads).isEmpty();
         cluster.deliver(toFirst);
         cluster.deliver(toFirst);
@@ -53,7 +56,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void tickets_go_on_counting_after_all_reads_were_confirmed() {
+    void tickets_keep_increasing_after_all_reads_are_confirmed() {
         Cluster cluster = led(ReadOption.SAFE);
         read(cluster, A);
         HeartbeatResponse toFirst = new HeartbeatResponse(TWO, ONE, 1, 1, 0);
@@ -67,7 +70,7 @@ class ReadIndexTest {
 
     @Test
     void a_read_waits_until_a_new_leader_has_committed_an_entry_of_its_term() { // §8
-        Cluster cluster = room(ReadOption.SAFE);
+        Cluster cluster = clusterOf(ReadOption.SAFE);
         Cluster.Member one = cluster.member(1);
         one.raw.campaign();
         cluster.drain(one);
@@ -84,7 +87,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void a_follower_asks_the_leader() {
+    void follower_gets_the_read_index_from_the_leader() {
         Cluster cluster = led(ReadOption.SAFE);
         cluster.member(2).raw.readIndex(A);
         cluster.settle();
@@ -95,9 +98,9 @@ class ReadIndexTest {
     // ---- leases
 
     @Test
-    void a_lease_runs_from_when_the_answered_heartbeat_was_sent_and_ends_before_an_election_timeout() {
+    void lease_starts_when_the_acknowledged_heartbeat_was_sent_and_ends_before_the_election_timeout() {
         Cluster cluster = led(ReadOption.LEASE);
-        cluster.tickAll(1); // sent at tick 1, answered at once
+        cluster.tickAll(1); // sent at tick 1, acknowledged immediately
         Cluster.Member one = cluster.member(1);
         for (int passed = 0; passed < 8; passed++) {
             one.reads.clear();
@@ -111,7 +114,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void a_late_answer_extends_a_lease_by_no_more_than_if_it_had_come_at_once() {
+    void late_response_extends_the_lease_no_further_than_a_prompt_one() {
         Cluster cluster = led(ReadOption.LEASE);
         Cluster.Member one = cluster.member(1);
         for (int i = 0; i < 10; i++) {
@@ -127,9 +130,9 @@ class ReadIndexTest {
         assertThat(one.reads).containsExactly(new ReadState(1, B));
     }
 
-    /** Two's clock is fast by as much as is allowed for, and its first tick comes just after the heartbeat. */
+    /** Node 2's clock is fast by the maximum drift, and its first tick comes just after the heartbeat. */
     @Test
-    void a_lease_has_ended_when_the_one_who_granted_it_may_vote_again() {
+    void lease_expires_before_its_grantor_can_vote_again() {
         Cluster cluster = led(ReadOption.LEASE);
         cluster.tickAll(1);
         Cluster.Member one = cluster.member(1);
@@ -148,7 +151,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void a_lease_ends_when_another_is_asked_to_campaign() {
+    void lease_ends_when_the_leader_sends_timeout_now() {
         Cluster cluster = led(ReadOption.LEASE);
         cluster.tickAll(1);
         cluster.member(1).raw.transferLeadership(TWO);
@@ -157,7 +160,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void under_a_lease_only_those_reads_are_served_that_ask_for_it() {
+    void lease_if_asked_serves_only_the_reads_that_request_the_lease() {
         Cluster cluster = led(ReadOption.LEASE_IF_ASKED);
         cluster.tickAll(1);
         Cluster.Member one = cluster.member(1);
@@ -169,7 +172,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void a_read_that_asks_for_a_lease_is_confirmed_where_none_holds() {
+    void lease_read_falls_back_to_a_quorum_when_the_lease_has_expired() {
         Cluster cluster = led(ReadOption.LEASE_IF_ASKED);
         cluster.tickAll(1);
         Cluster.Member one = cluster.member(1);
@@ -186,7 +189,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void where_no_leases_are_kept_asking_for_one_changes_nothing() {
+    void lease_read_uses_a_quorum_when_leases_are_disabled() {
         Cluster cluster = led(ReadOption.SAFE);
         cluster.tickAll(1);
         cluster.member(1).raw.readIndexUnderLease(A);
@@ -198,8 +201,8 @@ class ReadIndexTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LEASE", "LEASE_IF_ASKED"})
-    void who_restarts_may_have_answered_a_leader_and_votes_for_nobody_for_an_election_timeout(ReadOption option) {
-        Cluster cluster = room(option);
+    void restarted_node_does_not_vote_for_an_election_timeout_when_leases_are_enabled(ReadOption option) {
+        Cluster cluster = clusterOf(option);
         Cluster.Member two = cluster.member(2);
         two.load(1, 0);
         RequestVote request = new RequestVote(THREE, TWO, 2, EntryId.ZERO, Campaign.ELECTION);
@@ -218,15 +221,15 @@ class ReadIndexTest {
         cluster.drain(one);
     }
 
-    /** One leads, and its first entry is committed everywhere. */
+    /** Returns a cluster in which node 1 leads and its first entry is committed everywhere. */
     private static Cluster led(ReadOption option) {
-        Cluster cluster = room(option);
+        Cluster cluster = clusterOf(option);
         cluster.elect(1);
         assertThat(cluster.take()).isEqualTo(List.of());
         return cluster;
     }
 
-    private static Cluster room(ReadOption option) {
+    private static Cluster clusterOf(ReadOption option) {
         boolean checkQuorum = option != ReadOption.SAFE;
         return new Cluster(3, id -> Cluster.config(id, false, checkQuorum, option, Limits.NONE));
     }

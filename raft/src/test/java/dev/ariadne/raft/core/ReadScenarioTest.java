@@ -21,15 +21,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Reads without the log in longer stories; the single rules are in {@link ReadIndexTest}. */
+/** Longer scenarios for reads that bypass the log. {@link ReadIndexTest} tests the individual rules. */
 class ReadScenarioTest {
     private static final Bytes A = Bytes.utf8("a");
     private static final Bytes B = Bytes.utf8("b");
 
     @ParameterizedTest
     @EnumSource(ReadOption.class)
-    void leader_follower_and_learner_are_told_the_commit_index_of_when_they_asked(ReadOption option) {
-        Cluster cluster = room(3, option);
+    void leader_follower_and_learner_get_the_commit_index_at_the_time_of_the_request(ReadOption option) {
+        Cluster cluster = clusterOf(3, option);
         cluster.elect(1);
         changeTo(cluster, cluster.member(1), "l3");
         for (long round = 1; round <= 3; round++) {
@@ -48,8 +48,8 @@ class ReadScenarioTest {
     }
 
     @Test
-    void neither_a_repeated_request_nor_late_answers_of_an_earlier_term_confirm_a_later_read() { // etcd#20418
-        Cluster cluster = room(3, ReadOption.SAFE);
+    void duplicate_request_and_responses_from_an_earlier_term_do_not_confirm_a_later_read() { // etcd#20418
+        Cluster cluster = clusterOf(3, ReadOption.SAFE);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         List<Message> late = new ArrayList<>();
@@ -74,7 +74,7 @@ class ReadScenarioTest {
 
     @Test
     void a_confirmed_read_is_forgotten() {
-        Cluster cluster = room(3, ReadOption.SAFE);
+        Cluster cluster = clusterOf(3, ReadOption.SAFE);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         for (int i = 0; i < 3; i++) {
@@ -92,8 +92,8 @@ class ReadScenarioTest {
     }
 
     @Test
-    void a_lost_heartbeat_only_delays_a_read_to_the_next() {
-        Cluster cluster = room(3, ReadOption.SAFE);
+    void lost_heartbeat_delays_a_read_until_the_next_heartbeat() {
+        Cluster cluster = clusterOf(3, ReadOption.SAFE);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         cluster.isolate(1);
@@ -106,8 +106,8 @@ class ReadScenarioTest {
     }
 
     @Test
-    void reads_that_came_before_the_first_commit_are_answered_in_order_and_with_what_was_found() {
-        Cluster cluster = room(3, ReadOption.SAFE);
+    void reads_before_the_first_commit_complete_in_order_with_the_new_commit_index() {
+        Cluster cluster = clusterOf(3, ReadOption.SAFE);
         cluster.members.values().forEach(member -> member.load(1, 0, 1, 1, 1));
         Cluster.Member one = cluster.member(1);
         Script.lead(cluster, one);
@@ -119,8 +119,8 @@ class ReadScenarioTest {
     }
 
     @Test
-    void a_read_passed_on_to_a_deposed_leader_goes_no_further() {
-        Cluster cluster = room(3, ReadOption.SAFE);
+    void read_forwarded_to_a_deposed_leader_is_not_forwarded_again() {
+        Cluster cluster = clusterOf(3, ReadOption.SAFE);
         cluster.elect(1);
         cluster.isolate(3);
         cluster.elect(2);
@@ -137,27 +137,27 @@ class ReadScenarioTest {
     }
 
     @Test
-    void who_knows_no_leader_drops_a_read() {
-        Cluster.Member one = room(3, ReadOption.SAFE).member(1);
+    void node_without_a_leader_drops_a_read() {
+        Cluster.Member one = clusterOf(3, ReadOption.SAFE).member(1);
         one.raw.readIndex(A);
         assertThat(one.raw.hasReady()).isFalse();
     }
 
     @Test
-    void while_joint_a_read_is_confirmed_by_a_majority_of_either_half() {
+    void joint_read_needs_a_majority_of_both_halves() {
         Cluster cluster = joint(ReadOption.SAFE);
         Cluster.Member one = cluster.member(1);
         one.raw.readIndex(A);
         cluster.drain(one);
         cluster.deliver(new HeartbeatResponse(THREE, ONE, 1, 1, 0));
         cluster.deliver(new HeartbeatResponse(FOUR, ONE, 1, 1, 0));
-        assertThat(one.reads).as("three of the four new").isEmpty();
+        assertThat(one.reads).as("three of the four new voters").isEmpty();
         cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 1, 0));
         assertThat(one.reads).hasSize(1);
     }
 
     @Test
-    void while_joint_a_lease_is_given_by_a_majority_of_either_half() {
+    void joint_lease_needs_a_majority_of_both_halves() {
         Cluster cluster = joint(ReadOption.LEASE);
         Cluster.Member one = cluster.member(1);
         Script.tick(one, 8);
@@ -167,16 +167,19 @@ class ReadScenarioTest {
         cluster.deliver(new HeartbeatResponse(FOUR, ONE, 1, 0, 10));
         one.raw.readIndex(A);
         cluster.drain(one);
-        assertThat(one.reads).as("by three of the four new").isEmpty();
+        assertThat(one.reads).as("three of the four new voters").isEmpty();
         cluster.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 10));
         one.raw.readIndex(B);
         cluster.drain(one);
         assertThat(one.reads).extracting(ReadState::context).containsExactly(B);
     }
 
-    /** One leads at tick 2 and everybody has answered its heartbeat of tick 1; voters three and four are coming. */
+    /**
+     * Node 1 leads at tick 2, and all nodes have acknowledged its heartbeat of tick 1. Nodes 3 and 4 are incoming
+     * voters.
+     */
     private static Cluster joint(ReadOption option) {
-        Cluster cluster = room(2, option);
+        Cluster cluster = clusterOf(2, option);
         cluster.elect(1);
         Script.join(cluster, 3);
         Script.join(cluster, 4);
@@ -192,8 +195,8 @@ class ReadScenarioTest {
     }
 
     @Test
-    void a_leader_that_is_no_voter_any_more_asks_those_who_are() {
-        Cluster cluster = Script.room(
+    void leader_that_is_no_longer_a_voter_confirms_reads_with_the_voters() {
+        Cluster cluster = Script.clusterOf(
                 2,
                 c -> new RaftConfig(
                         c.id(), 10, 1, false, false, c.readOption(), 1, false, true, false, false, false, c.limits()));
@@ -209,7 +212,7 @@ class ReadScenarioTest {
         assertThat(one.reads).isEmpty();
     }
 
-    private static Cluster room(int size, ReadOption option) {
+    private static Cluster clusterOf(int size, ReadOption option) {
         boolean checkQuorum = option != ReadOption.SAFE;
         return new Cluster(size, id -> Cluster.config(id, false, checkQuorum, option, Limits.NONE));
     }

@@ -5,8 +5,8 @@ import static dev.ariadne.raft.core.Script.THREE;
 import static dev.ariadne.raft.core.Script.TWO;
 import static dev.ariadne.raft.core.Script.accepted;
 import static dev.ariadne.raft.core.Script.changeTo;
+import static dev.ariadne.raft.core.Script.clusterOf;
 import static dev.ariadne.raft.core.Script.lead;
-import static dev.ariadne.raft.core.Script.room;
 import static dev.ariadne.raft.core.Script.taken;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,13 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Proposals and their way into the logs; the single rules are in {@link ReplicationTest} and {@link FlowControlTest}. */
+/**
+ * Scenarios for replicating proposals. {@link ReplicationTest} and {@link FlowControlTest} test the individual rules.
+ */
 class ReplicationScenarioTest {
     // ---- proposals
 
-    @ParameterizedTest(name = "{0} replicas, {1} of them away")
+    @ParameterizedTest(name = "{0} replicas, {1} of them isolated")
     @CsvSource({"3, 0, true", "3, 1, true", "3, 2, false", "4, 1, true", "4, 2, false", "5, 2, true", "5, 3, false"})
-    void a_proposal_is_carried_out_exactly_if_a_majority_is_there(int size, int away, boolean done) {
+    void proposal_is_committed_exactly_if_a_majority_is_reachable(int size, int away, boolean done) {
         Cluster cluster = new Cluster(size);
         cluster.elect(1);
         for (int i = 0; i < away; i++) {
@@ -44,7 +46,7 @@ class ReplicationScenarioTest {
     }
 
     @Test
-    void a_follower_that_may_passes_proposals_on_and_refuses_those_passed_to_it() {
+    void forwarded_proposals_are_committed_on_all_nodes() {
         Cluster cluster = forwarding();
         cluster.elect(1);
         cluster.tickAll(1);
@@ -58,7 +60,7 @@ class ReplicationScenarioTest {
     }
 
     @Test
-    void without_a_leader_there_is_nobody_to_pass_a_proposal_on_to() {
+    void proposal_is_rejected_if_there_is_no_leader_to_forward_to() {
         Cluster cluster = forwarding();
         Refused refused = new Refused(Reason.NOT_LEADER, null);
         Cluster.Member one = cluster.member(1);
@@ -69,14 +71,14 @@ class ReplicationScenarioTest {
     }
 
     private static Cluster forwarding() {
-        return room(
+        return clusterOf(
                 3,
                 c -> new RaftConfig(
                         c.id(), 10, 1, false, false, c.readOption(), 1, true, true, true, false, false, c.limits()));
     }
 
     @Test
-    void several_proposals_are_taken_together_or_not_at_all() {
+    void batch_of_proposals_is_accepted_or_rejected_as_a_whole() {
         Cluster cluster = new Cluster(1, new Limits(0, 1, 0, 1 << 20, 10));
         cluster.elect(1);
         RawNode one = cluster.member(1).raw;
@@ -87,7 +89,7 @@ class ReplicationScenarioTest {
     }
 
     @Test
-    void a_leader_cut_off_takes_no_more_than_its_limit_and_as_much_again_in_its_next_term() {
+    void isolated_leader_enforces_the_uncommitted_limit_and_resets_it_in_its_next_term() {
         Cluster cluster = new Cluster(3, new Limits(1 << 20, 16, Long.MAX_VALUE, 1 << 20, 16 * 10));
         cluster.elect(1);
         cluster.isolate(1);
@@ -103,10 +105,10 @@ class ReplicationScenarioTest {
         assertThat(one.raw.propose(Bytes.wrap(new byte[10]))).isInstanceOf(Accepted.class);
     }
 
-    // ---- what the leader knows of itself
+    // ---- the leader's own progress
 
     @Test
-    void a_leader_knows_no_more_of_its_own_log_than_its_disk_has() {
+    void leader_match_index_advances_only_when_its_entries_are_durable() {
         Cluster cluster = new Cluster(3);
         RawNode one = cluster.member(1).raw;
         lead(cluster, cluster.member(1));
@@ -122,7 +124,7 @@ class ReplicationScenarioTest {
     }
 
     @Test
-    void a_disk_that_answers_after_the_leader_was_deposed_and_elected_anew_counts_for_nothing() {
+    void storage_acknowledgement_from_before_the_leader_was_deposed_is_ignored() {
         Cluster cluster = new Cluster(3);
         Cluster.Member one = cluster.member(1);
         lead(cluster, one);
@@ -144,9 +146,9 @@ class ReplicationScenarioTest {
 
     // ---- windows
 
-    /** Three messages or 9,000 bytes may be unanswered, and a message has room for two entries of 1,000. */
+    /** Three messages or 9,000 bytes may be in flight, and a message holds two entries of 1,000 bytes. */
     @Test
-    void windows_in_messages_and_in_bytes_hold_together() {
+    void message_and_byte_limits_of_the_window_both_apply() {
         Cluster cluster = new Cluster(3, new Limits(2048, 3, 9000, 1 << 20, Long.MAX_VALUE));
         Cluster.Member one = cluster.member(1);
         one.raw.campaign();
@@ -173,7 +175,7 @@ class ReplicationScenarioTest {
         return counts(cluster);
     }
 
-    /** How many entries each message to two has. */
+    /** Returns the number of entries in each message to node 2. */
     private static List<Integer> counts(Cluster cluster) {
         return taken(cluster, TWO).stream()
                 .map(m -> ((AppendEntries) m).entries().size())
@@ -181,10 +183,10 @@ class ReplicationScenarioTest {
                 .toList();
     }
 
-    // ---- who receives what
+    // ---- recipients
 
     @Test
-    void a_learner_gets_and_applies_what_the_voters_have_committed() {
+    void learner_receives_and_applies_committed_entries() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         changeTo(cluster, cluster.member(1), "l3");
@@ -196,7 +198,7 @@ class ReplicationScenarioTest {
     }
 
     @Test
-    void a_follower_hears_of_a_commit_with_the_next_message_and_not_before() {
+    void follower_learns_of_a_commit_with_the_next_message() {
         Cluster cluster = new Cluster(3);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
@@ -205,7 +207,7 @@ class ReplicationScenarioTest {
         cluster.take();
         cluster.deliver(accepted(TWO, 1, 2));
         assertThat(cluster.take())
-                .as("an empty message to each that can use it")
+                .as("an empty message to each follower that can use it")
                 .containsExactly(
                         new AppendEntries(ONE, TWO, 1, new EntryId(1, 2), List.of(), 2),
                         new AppendEntries(ONE, THREE, 1, new EntryId(1, 2), List.of(), 2));

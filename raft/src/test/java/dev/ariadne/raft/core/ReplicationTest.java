@@ -32,7 +32,7 @@ class ReplicationTest {
     // ---- the leader's side
 
     @Test
-    void a_proposal_goes_to_all_followers_together_with_what_precedes_it() {
+    void proposal_is_sent_to_all_followers_with_the_previous_entry_id() {
         cluster.elect(1);
         one.raw.propose(Bytes.utf8("x"));
         cluster.drain(one);
@@ -58,25 +58,28 @@ class ReplicationTest {
         "5, 4, true"
     })
     void an_entry_is_committed_once_a_majority_has_it(int size, int acknowledged, boolean committed) {
-        Cluster room = new Cluster(size);
-        room.elect(1);
-        Cluster.Member leader = room.member(1);
+        Cluster nodes = new Cluster(size);
+        nodes.elect(1);
+        Cluster.Member leader = nodes.member(1);
         leader.raw.propose(Bytes.utf8("x"));
-        room.drain(leader);
+        nodes.drain(leader);
         for (int i = 0; i < acknowledged; i++) {
-            room.deliver(accepted(NodeId.of(2 + i), 1, 2));
+            nodes.deliver(accepted(NodeId.of(2 + i), 1, 2));
         }
         assertThat(leader.raw.commit()).isEqualTo(committed ? 2 : 1);
         assertThat(leader.data()).isEqualTo(committed ? List.of("x") : List.of());
     }
 
-    /** The leader of term 3 holds {@code terms} and its own first entry; voters two to five acknowledge up to these indexes. */
+    /**
+     * The leader of term 3 has entries of {@code terms}, plus its no-op entry. Nodes 2 to 5 acknowledge the given
+     * indexes.
+     */
     @ParameterizedTest(name = "terms {0} and 3, acknowledged {1}")
     @CsvSource({
         "1, 0 0, 0",
-        "1, 1 0, 0", // an older entry on a majority is not committed for that
+        "1, 1 0, 0", // an older entry is not committed just because a majority has it
         "1, 1 1, 0",
-        "1, 2 0, 2", // the own entry is, and what precedes it
+        "1, 2 0, 2", // an entry of the current term is, with all entries before it
         "1, 2 1, 2",
         "1 2 2, 3 3, 0",
         "1 2 2, 4 0, 4",
@@ -89,19 +92,19 @@ class ReplicationTest {
             String terms, String acks, long commit) { // §5.4.2
         long[] older = longs(terms);
         long[] acknowledged = longs(acks);
-        Cluster room = new Cluster(acknowledged.length + 1);
-        Cluster.Member leader = room.member(1);
+        Cluster nodes = new Cluster(acknowledged.length + 1);
+        Cluster.Member leader = nodes.member(1);
         leader.load(2, 0, older);
-        elect(room, leader);
+        elect(nodes, leader);
         for (int i = 0; i < acknowledged.length; i++) {
-            room.deliver(accepted(NodeId.of(2 + i), 3, acknowledged[i]));
+            nodes.deliver(accepted(NodeId.of(2 + i), 3, acknowledged[i]));
         }
         assertThat(leader.raw.term()).isEqualTo(3);
         assertThat(leader.raw.commit()).isEqualTo(commit);
     }
 
     @Test
-    void a_new_leader_commits_all_that_was_left_behind_with_its_first_entry() {
+    void new_leader_commits_inherited_entries_with_its_first_entry() {
         cluster.members.values().forEach(member -> member.load(2, 0, 1, 1, 2));
         cluster.elect(1);
         cluster.tickAll(1);
@@ -113,7 +116,7 @@ class ReplicationTest {
     // ---- the follower's side
 
     @Test
-    void a_follower_learns_what_is_committed_and_applies_it_in_order() {
+    void follower_applies_committed_entries_in_order() {
         Cluster.Member two = cluster.member(2);
         List<Entry> entries = List.of(
                 Entry.normal(1, 1, Bytes.utf8("a")),
@@ -129,13 +132,13 @@ class ReplicationTest {
         assertThat(two.raw.commit()).isEqualTo(3);
     }
 
-    /** The follower holds 1/1, 2/2, 2/3, 4/4 and has committed the first. */
+    /** The follower has 1/1, 2/2, 2/3 and 4/4, and has committed the first. */
     @ParameterizedTest(name = "after {0}/{1}")
     @CsvSource({
         "1, 1, true, 1, 0, 0",
         "2, 3, true, 3, 0, 0",
         "4, 4, true, 4, 0, 0",
-        "0, 0, true, 1, 0, 0", // what precedes the commit index matches anyway
+        "0, 0, true, 1, 0, 0", // entries before the commit index always match
         "1, 2, false, 2, 1, 1",
         "3, 3, false, 3, 2, 3",
         "3, 4, false, 4, 2, 3",
@@ -143,7 +146,7 @@ class ReplicationTest {
         "4, 5, false, 5, 4, 4",
         "3, 9, false, 9, 2, 3",
     })
-    void a_follower_refuses_what_does_not_follow_an_entry_it_has(
+    void follower_rejects_an_append_whose_previous_entry_it_lacks(
             long term, long index, boolean accepted, long answer, long hintTerm, long hintIndex) {
         cluster.member(2).load(4, 1, 1, 2, 2, 4);
         assertThat(cluster.answers(new AppendEntries(ONE, TWO, 4, new EntryId(term, index), List.of(), 1)))
@@ -152,17 +155,17 @@ class ReplicationTest {
         assertThat(cluster.member(2).terms()).containsExactly(1L, 2L, 2L, 4L);
     }
 
-    /** The follower holds 1/1, 2/2. */
+    /** The follower has 1/1 and 2/2. */
     @ParameterizedTest(name = "entries {1} after {0}")
     @CsvSource({
-        "2, 3, 1 2 3", // goes on
+        "2, 3, 1 2 3", // extends
         "1, 3 4, 1 3 4", // replaces
-        "0, 1, 1 2", // has it already, and keeps what follows
+        "0, 1, 1 2", // already present; the later entry is kept
         "0, 3, 3", // replaces all
         "0, 1 2 3, 1 2 3", // overlaps
         "1, '', 1 2", // a probe
     })
-    void a_follower_cuts_its_log_at_a_conflict_only(long after, String sent, String then) {
+    void follower_truncates_its_log_only_at_a_conflict(long after, String sent, String then) {
         Cluster.Member two = cluster.member(2);
         two.load(4, 0, 1, 2);
         EntryId prev = new EntryId(two.raw.termAt(after), after);
@@ -174,14 +177,14 @@ class ReplicationTest {
                 .containsExactly(accepted(TWO, 4, after + entries.size()));
         assertThat(two.terms()).isEqualTo(Arrays.stream(longs(then)).boxed().toList());
         assertThat(two.log.entries(1, two.log.lastIndex() + 1, Long.MAX_VALUE))
-                .as("durable before the promise leaves")
+                .as("durable before the acknowledgement is sent")
                 .extracting(Entry::term)
                 .isEqualTo(two.terms());
     }
 
     // ---- both together
 
-    /** Figure 7: what followers of the leader of term 8 may hold. */
+    /** The possible follower logs of figure 7, for the leader of term 8. */
     static Stream<Arguments> figure7() {
         return Stream.of(
                 Arguments.of("a", "1 1 1 4 4 5 5 6 6"),
@@ -194,7 +197,7 @@ class ReplicationTest {
 
     @ParameterizedTest(name = "({0})")
     @MethodSource("figure7")
-    void a_leader_brings_any_follower_to_its_own_log(String name, String terms) {
+    void leader_makes_any_follower_log_match_its_own(String name, String terms) {
         one.load(7, 0, 1, 1, 1, 4, 4, 5, 5, 6, 6, 6);
         cluster.member(2).load(7, 0, longs(terms));
         elect(cluster, one);
@@ -208,7 +211,9 @@ class ReplicationTest {
         assertThat(cluster.member(2).raw.commit()).isEqualTo(11);
     }
 
-    /** Where a probe at the end of the leader's log leads: the follower's hint, and the entry before those sent next. */
+    /**
+     * Probes at the end of the leader's log, and checks the follower's hint and the {@code prev} of the next message.
+     */
     @ParameterizedTest(name = "leader {0}, follower {1}")
     @CsvSource({
         "1 2 2 5 5 5, 1 2 2 3 3 3 3, 3 6, 2 3", // a whole term of the follower is skipped
@@ -218,8 +223,8 @@ class ReplicationTest {
         "1 3 3 3 3 3, 1 2 2 2 2 2, 2 6, 1 1", // the leader skips its own term
         "1 2 2 2 2 2, 1 2 2 3 3 3, 2 3, 2 3", // the follower skips its own
         "2 2 2 2 2 2, 1 1 1 1 1 1, 1 6, 0 0", // nothing in common
-        "1 1 3 3 5 5, 1 1 2 2 4 4, 4 6, 3 4", // terms the other does not know take one round trip each
-        "1 1 1 4 4 4, '', 0 0, 0 0", // nothing at all
+        "1 1 3 3 5 5, 1 1 2 2 4 4, 4 6, 3 4", // each term unknown to the other side costs one round trip
+        "1 1 1 4 4 4, '', 0 0, 0 0", // an empty log
     })
     void one_round_trip_finds_where_the_logs_may_agree(String leads, String follows, String hint, String then) {
         one.load(6, 0, longs(leads));
@@ -237,7 +242,7 @@ class ReplicationTest {
     }
 
     @Test
-    void late_and_repeated_answers_move_nothing_back() {
+    void stale_and_duplicate_responses_do_not_move_progress_back() {
         cluster.elect(1);
         for (int i = 0; i < 5; i++) {
             cluster.propose(1, "x" + i);
@@ -255,7 +260,7 @@ class ReplicationTest {
     }
 
     @Test
-    void messages_in_reverse_order_are_sent_again_from_what_matches() {
+    void reordered_appends_are_resent_from_the_match_index() {
         cluster.elect(1);
         cluster.lost = m -> m.to().equals(THREE);
         List<Message> sent = new ArrayList<>();
@@ -280,7 +285,7 @@ class ReplicationTest {
     }
 
     @Test
-    void an_acknowledgement_of_a_past_leadership_does_not_count() {
+    void acknowledgement_from_an_earlier_term_does_not_count() {
         cluster.elect(1);
         cluster.lost = m -> !m.from().equals(ONE) || !m.to().equals(ONE);
         cluster.propose(1, "x");
@@ -292,18 +297,18 @@ class ReplicationTest {
         assertThat(one.raw.status().progress().get(TWO).match()).isZero();
     }
 
-    /** Makes it the leader of its next term, and takes what it says to that from the wire. */
-    private static void elect(Cluster room, Cluster.Member candidate) {
+    /** Makes the candidate the leader of its next term, and discards the messages in flight. */
+    private static void elect(Cluster nodes, Cluster.Member candidate) {
         candidate.raw.campaign();
-        room.drain(candidate);
+        nodes.drain(candidate);
         long term = candidate.raw.term();
-        for (NodeId id : room.members.keySet()) {
+        for (NodeId id : nodes.members.keySet()) {
             if (!id.equals(candidate.id)) {
-                room.deliver(new Message.RequestVoteResponse(id, candidate.id, term, false, true));
+                nodes.deliver(new Message.RequestVoteResponse(id, candidate.id, term, false, true));
             }
         }
         assertThat(candidate.raw.role()).isEqualTo(Role.LEADER);
-        room.take();
+        nodes.take();
     }
 
     private static AppendEntriesResponse accepted(NodeId from, long term, long index) {

@@ -10,12 +10,12 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The properties of figure 3, watched from outside by someone who sees all disks. */
+/** Checks the safety properties of figure 3, with access to the disks of all nodes. */
 final class SafetyOracle {
     private final Collection<Cluster.Member> members;
     private final Map<Long, NodeId> leaders = new TreeMap<>();
 
-    /** Every entry that anybody knew to be committed. */
+    /** Every entry that any node has reported as committed. */
     private final TreeMap<Long, Entry> committed = new TreeMap<>();
 
     boolean sawLoss;
@@ -57,7 +57,7 @@ final class SafetyOracle {
         }
     }
 
-    /** Leader Completeness: a leader's log reaches over all that was committed before it was elected. */
+    /** Leader Completeness: a new leader has every entry that was committed before its election. */
     private void checkCompleteness(Cluster.Member leader) {
         long first = leader.raw.status().firstIndex();
         committed
@@ -67,7 +67,7 @@ final class SafetyOracle {
                         .isEqualTo(entry.term()));
     }
 
-    /** What is committed is the same for all, and on the disks of a majority. */
+    /** A committed entry must be the same on all nodes, and durable on a majority. */
     private void committedAt(Cluster.Member member, long index) {
         if (index < member.raw.status().firstIndex()) {
             return; // came with a snapshot
@@ -85,7 +85,7 @@ final class SafetyOracle {
         return disk.snapshot().index() >= id.index() || disk.termAt(id.index()) == id.term();
     }
 
-    /** Replicas apply what is committed, each entry at its index, and no sooner than it is on their own disk. */
+    /** A node must apply the committed entry at each index, and only after it is durable on that node. */
     void applied(Cluster.Member member, Entry entry) {
         assertThat(entry).as("State Machine Safety").isEqualTo(committed.get(entry.index()));
         assertThat(holds(member.log, entry.id()))
@@ -93,7 +93,7 @@ final class SafetyOracle {
                 .isTrue();
     }
 
-    /** Log Matching: from the highest entry on that two logs share, they are equal all the way down. */
+    /** Log Matching: two logs must be identical up to the last entry that they share. */
     void checkLogs() {
         for (Cluster.Member left : members) {
             for (Cluster.Member right : members) {

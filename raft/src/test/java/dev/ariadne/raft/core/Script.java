@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Moves that scripts about cores have in common. */
+/** Helpers shared by the tests of the core. */
 final class Script {
     static final NodeId ONE = NodeId.of(1);
     static final NodeId TWO = NodeId.of(2);
@@ -29,25 +29,25 @@ final class Script {
 
     private Script() {}
 
-    static Cluster room(int size, boolean preVote, boolean checkQuorum) {
+    static Cluster clusterOf(int size, boolean preVote, boolean checkQuorum) {
         return new Cluster(size, id -> Cluster.config(id, preVote, checkQuorum, ReadOption.SAFE, Limits.NONE));
     }
 
-    /** Replicas that differ from those of the paper as {@code change} says. */
-    static Cluster room(int size, UnaryOperator<RaftConfig> change) {
+    /** Returns a cluster with the paper's configuration, modified by {@code change}. */
+    static Cluster clusterOf(int size, UnaryOperator<RaftConfig> change) {
         return new Cluster(size, id -> change.apply(Cluster.config(id, false, false, ReadOption.SAFE, Limits.NONE)));
     }
 
-    /** A replica with an empty log comes into the room; it knows the cluster as it was at first, and is no member of that. */
-    static Cluster.Member join(Cluster room, long id) {
-        Cluster.Member first = room.member(1);
-        return join(room, id, first.log.snapshot().configuration());
+    /** Adds a node with an empty log. It knows the initial configuration, of which it is not a member. */
+    static Cluster.Member join(Cluster nodes, long id) {
+        Cluster.Member first = nodes.member(1);
+        return join(nodes, id, first.log.snapshot().configuration());
     }
 
-    static Cluster.Member join(Cluster room, long id, Configuration known) {
+    static Cluster.Member join(Cluster nodes, long id, Configuration known) {
         RaftConfig config = Cluster.config(NodeId.of(id), false, false, ReadOption.SAFE, Limits.NONE);
         Cluster.Member joining = new Cluster.Member(config, known, id);
-        room.members.put(joining.id, joining);
+        nodes.members.put(joining.id, joining);
         return joining;
     }
 
@@ -57,20 +57,20 @@ final class Script {
         }
     }
 
-    /** Makes it the leader of its next term by votes that nobody gave, and takes what it says to that from the wire. */
-    static void lead(Cluster room, Cluster.Member candidate) {
+    /** Makes the candidate the leader of its next term with fabricated votes, and discards the messages in flight. */
+    static void lead(Cluster nodes, Cluster.Member candidate) {
         candidate.raw.campaign();
-        room.drain(candidate);
-        for (NodeId voter : room.members.keySet()) {
+        nodes.drain(candidate);
+        for (NodeId voter : nodes.members.keySet()) {
             if (!voter.equals(candidate.id)) {
-                room.deliver(new RequestVoteResponse(voter, candidate.id, candidate.raw.term(), false, true));
+                nodes.deliver(new RequestVoteResponse(voter, candidate.id, candidate.raw.term(), false, true));
             }
         }
         assertThat(candidate.raw.role()).isEqualTo(Role.LEADER);
-        room.take();
+        nodes.take();
     }
 
-    /** The follower tells one, which leads, that their logs are equal up to here. */
+    /** Returns a follower's acknowledgement to node 1 that their logs match up to {@code index}. */
     static AppendEntriesResponse accepted(NodeId from, long term, long index) {
         return new AppendEntriesResponse(from, ONE, term, true, index, EntryId.ZERO);
     }
@@ -79,14 +79,14 @@ final class Script {
         return new V2(transition, Single.parseAll(changes), ByteBuffer.allocate(0));
     }
 
-    /** Proposes a change to the leader, and delivers until all have applied it. */
-    static void changeTo(Cluster room, Cluster.Member leader, String changes) {
+    /** Proposes a change to the leader, and delivers messages until all nodes have applied it. */
+    static void changeTo(Cluster nodes, Cluster.Member leader, String changes) {
         assertThat(leader.raw.propose(change(Transition.AUTO, changes))).isInstanceOf(ProposeResult.Accepted.class);
-        room.settle();
-        room.tickAll(2);
+        nodes.settle();
+        nodes.tickAll(2);
     }
 
-    /** Takes a snapshot of all that the member has applied, and forgets the entries up to an index. */
+    /** Takes a snapshot at the member's applied index, and compacts its log up to {@code index}. */
     static Snapshot compact(Cluster.Member member, long index) {
         long applied = member.raw.applied();
         Snapshot snapshot = new Snapshot(new EntryId(member.raw.termAt(applied), applied), member.raw.configuration());
@@ -95,16 +95,16 @@ final class Script {
         return snapshot;
     }
 
-    /** What is for a member, of what is on the wire; takes it all. */
-    static List<Message> taken(Cluster room, NodeId to) {
-        return room.take().stream().filter(m -> m.to().equals(to)).toList();
+    /** Removes all messages in flight, and returns those addressed to one node. */
+    static List<Message> taken(Cluster nodes, NodeId to) {
+        return nodes.take().stream().filter(m -> m.to().equals(to)).toList();
     }
 
     static Entry entry(long term, long index) {
         return Entry.normal(term, index, Bytes.EMPTY);
     }
 
-    /** Entries of these terms, the first one at index {@code first}. */
+    /** Returns entries of the given terms, starting at index {@code first}. */
     static List<Entry> entries(long first, long... terms) {
         List<Entry> entries = new ArrayList<>();
         for (long term : terms) {
@@ -120,7 +120,7 @@ final class Script {
                 .toArray();
     }
 
-    /** The terms of all logs up to that length and term: terms never fall. */
+    /** Returns all logs, as sequences of non-decreasing terms, up to the given length and term. */
     static List<long[]> logs(int lengthMax, long termMax) {
         List<long[]> all = new ArrayList<>();
         all.add(new long[0]);

@@ -1,6 +1,6 @@
 package dev.ariadne.raft.core;
 
-/** Lets scripts outside of this package choose when a core campaigns. */
+/** Lets tests outside this package set the election timeout of a core. */
 public final class ScriptedTimeouts {
     private ScriptedTimeouts() {}
 

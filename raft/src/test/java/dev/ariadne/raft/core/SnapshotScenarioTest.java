@@ -21,7 +21,7 @@ import dev.ariadne.raft.membership.Configuration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot on its way as its sender sees it, and what it makes of its receiver; the single rules are in {@link SnapshotTest}. */
+/** Snapshot scenarios for the sender and the receiver. {@link SnapshotTest} tests the individual rules. */
 class SnapshotScenarioTest {
     private static final EntryId ELEVENTH = new EntryId(1, 11);
 
@@ -31,7 +31,7 @@ class SnapshotScenarioTest {
     // ---- the sender
 
     @Test
-    void while_a_snapshot_is_on_its_way_the_leader_knows_which_and_sends_nothing() {
+    void leader_tracks_a_snapshot_in_flight_and_sends_nothing_else() {
         send();
         assertThat(two()).isEqualTo(new ProgressView(ProgressState.SNAPSHOT, 0, 12, true, 11, true, 0, false));
         one.raw.propose(Bytes.EMPTY);
@@ -40,21 +40,21 @@ class SnapshotScenarioTest {
     }
 
     @Test
-    void after_one_that_failed_it_starts_over() {
+    void leader_probes_from_the_match_index_after_a_failed_snapshot() {
         send();
         one.raw.reportSnapshot(TWO, false);
         assertThat(two()).isEqualTo(new ProgressView(ProgressState.PROBE, 0, 1, true, 0, true, 0, false));
     }
 
     @Test
-    void after_one_that_arrived_it_waits_for_an_answer_to_go_on_behind_it() {
+    void leader_waits_for_a_response_after_a_delivered_snapshot() {
         send();
         one.raw.reportSnapshot(TWO, true);
         assertThat(two()).isEqualTo(new ProgressView(ProgressState.PROBE, 0, 12, true, 0, true, 0, false));
     }
 
     @Test
-    void an_answer_that_comes_before_the_report_sets_replication_going() {
+    void acknowledgement_before_the_snapshot_report_resumes_replication() {
         send();
         one.raw.propose(Bytes.EMPTY);
         cluster.drain(one);
@@ -64,7 +64,7 @@ class SnapshotScenarioTest {
         assertThat(two()).isEqualTo(new ProgressView(ProgressState.REPLICATE, 11, 14, false, 0, true, 1, false));
     }
 
-    /** One leads term 2; of the first eleven entries it has only the snapshot, which it sends to two. */
+    /** Node 1 leads term 2. It has compacted the first eleven entries, and sends the snapshot to node 2. */
     private void send() {
         one.load(1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
         one.hardState = new HardState(1, null, 11);
@@ -84,16 +84,16 @@ class SnapshotScenarioTest {
 
     @Test
     void a_learner_receives_snapshots_too() {
-        Cluster room = new Cluster(2);
-        room.elect(1);
-        Cluster.Member three = Script.join(room, 3);
-        room.isolate(3);
-        room.member(1).raw.propose(Script.change(Transition.AUTO, "l3"));
-        room.settle();
-        room.propose(1, "x");
-        compact(room.member(1), 3);
-        room.heal();
-        room.tickAll(3);
+        Cluster nodes = new Cluster(2);
+        nodes.elect(1);
+        Cluster.Member three = Script.join(nodes, 3);
+        nodes.isolate(3);
+        nodes.member(1).raw.propose(Script.change(Transition.AUTO, "l3"));
+        nodes.settle();
+        nodes.propose(1, "x");
+        compact(nodes.member(1), 3);
+        nodes.heal();
+        nodes.tickAll(3);
         assertThat(three.log.snapshot().last()).isEqualTo(new EntryId(1, 3));
         assertThat(three.raw.configuration().isLearner(THREE)).isTrue();
         tick(three, 100);
@@ -101,7 +101,7 @@ class SnapshotScenarioTest {
     }
 
     @Test
-    void a_snapshot_makes_a_learner_of_a_voter_and_a_voter_of_a_learner() {
+    void snapshot_can_demote_a_voter_or_promote_a_learner() {
         for (boolean demoted : new boolean[] {true, false}) {
             Configuration three = Configuration.of(1, 2, 3);
             Configuration two = new Configuration(List.of(ONE, TWO), List.of(), List.of(THREE), List.of(), false);
@@ -113,7 +113,7 @@ class SnapshotScenarioTest {
     }
 
     @Test
-    void a_voter_of_the_outgoing_half_takes_the_snapshot_and_may_campaign_once_it_is_installed() {
+    void outgoing_voter_installs_a_snapshot_and_can_then_campaign() {
         Configuration joint =
                 new Configuration(List.of(ONE, TWO), List.of(ONE, TWO, THREE), List.of(), List.of(THREE), true);
         Cluster.Member three = restored(Configuration.of(1, 2, 3), joint);
@@ -122,34 +122,36 @@ class SnapshotScenarioTest {
         assertThat(three.raw.role()).isEqualTo(Role.CANDIDATE);
     }
 
-    /** Member three of a cluster has taken a snapshot of another configuration; it does not campaign while it does. */
+    /**
+     * Makes node 3 install a snapshot with another configuration, and checks that it does not campaign in the meantime.
+     */
     private static Cluster.Member restored(Configuration before, Configuration after) {
-        Cluster room = new Cluster(0);
-        Cluster.Member three = Script.join(room, 3, before);
+        Cluster nodes = new Cluster(0);
+        Cluster.Member three = Script.join(nodes, 3, before);
         three.raw.step(new InstallSnapshot(ONE, THREE, 1, new Snapshot(ELEVENTH, after)));
         three.raw.campaign();
         tick(three, 100);
         assertThat(three.raw.role()).isEqualTo(Role.FOLLOWER);
-        room.drain(three);
+        nodes.drain(three);
         assertThat(three.log.snapshot().last()).isEqualTo(ELEVENTH);
         return three;
     }
 
     @Test
-    void a_newer_snapshot_that_comes_while_one_is_being_installed_takes_its_place() {
-        Cluster room = new Cluster(3);
-        RawNode three = room.member(3).raw;
+    void newer_snapshot_replaces_a_pending_one() {
+        Cluster nodes = new Cluster(3);
+        RawNode three = nodes.member(3).raw;
         Configuration all = Configuration.of(1, 2, 3);
         three.step(new InstallSnapshot(ONE, THREE, 1, new Snapshot(ELEVENTH, all)));
         Ready first = three.ready();
         EntryId later = new EntryId(1, 20);
         three.step(new InstallSnapshot(ONE, THREE, 1, new Snapshot(later, all)));
-        room.member(3).log.reset(first.snapshot());
+        nodes.member(3).log.reset(first.snapshot());
         three.persisted(first.ticket());
         assertThat(three.restoring()).isEqualTo(later);
         Ready second = three.ready();
         assertThat(second.snapshot().last()).isEqualTo(later);
-        room.member(3).log.reset(second.snapshot());
+        nodes.member(3).log.reset(second.snapshot());
         three.persisted(second.ticket());
         assertThat(three.isRestoring()).isFalse();
         assertThat(three.applied()).isEqualTo(20);

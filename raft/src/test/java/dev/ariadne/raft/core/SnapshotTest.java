@@ -24,7 +24,7 @@ class SnapshotTest {
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
 
-    /** Of the first ten entries of the leader's eleven. */
+    /** Covers the first ten of the leader's eleven entries. */
     private static final Snapshot TEN = new Snapshot(new EntryId(1, 10), Configuration.of(1, 2, 3));
 
     private final Cluster cluster = new Cluster(3);
@@ -33,12 +33,12 @@ class SnapshotTest {
     // ---- the leader's side
 
     @Test
-    void what_the_log_no_longer_holds_is_sent_as_a_snapshot() {
+    void compacted_entries_are_sent_as_a_snapshot() {
         assertThat(leadAndMissTwo()).containsExactly(new InstallSnapshot(ONE, TWO, 1, TEN));
     }
 
     @Test
-    void nothing_else_is_sent_while_a_snapshot_is_on_its_way() {
+    void no_entries_are_sent_while_a_snapshot_is_in_flight() {
         leadAndMissTwo();
         one.raw.propose(Bytes.utf8("x"));
         cluster.drain(one);
@@ -50,7 +50,7 @@ class SnapshotTest {
     }
 
     @Test
-    void after_a_failed_transfer_the_follower_is_asked_again_at_the_next_heartbeat() {
+    void failed_snapshot_is_resent_after_the_next_heartbeat_response() {
         leadAndMissTwo();
         one.raw.reportSnapshot(TWO, false);
         cluster.drain(one);
@@ -60,7 +60,7 @@ class SnapshotTest {
     }
 
     @Test
-    void after_a_delivered_one_replication_goes_on_behind_it_once_the_follower_says_so() {
+    void replication_resumes_after_the_follower_acknowledges_the_snapshot() {
         leadAndMissTwo();
         one.raw.reportSnapshot(TWO, true);
         one.raw.propose(Bytes.utf8("x"));
@@ -80,14 +80,14 @@ class SnapshotTest {
         assertThat(((AppendEntries) sent.get(0)).entries())
                 .extracting(Entry::index)
                 .startsWith(11L);
-        one.raw.reportSnapshot(TWO, false); // late, and about nothing any more
+        one.raw.reportSnapshot(TWO, false); // a stale report
         one.raw.propose(Bytes.utf8("x"));
         cluster.drain(one);
         assertThat(toTwo()).hasSize(1);
     }
 
     @Test
-    void an_acknowledgement_the_log_does_not_reach_down_to_does_not_end_the_transfer() {
+    void acknowledgement_below_the_first_index_does_not_end_the_transfer() {
         leadAndMissTwo();
         cluster.deliver(accepted(8));
         assertThat(toTwo()).isEmpty();
@@ -104,7 +104,7 @@ class SnapshotTest {
     }
 
     @Test
-    void a_report_about_a_follower_without_a_transfer_means_nothing() {
+    void report_for_a_follower_without_a_transfer_is_ignored() {
         leadAndMissTwo();
         one.raw.reportSnapshot(THREE, false);
         one.raw.reportSnapshot(NodeId.of(9), true);
@@ -115,21 +115,21 @@ class SnapshotTest {
     }
 
     @Test
-    void who_was_not_heard_lately_gets_no_snapshot_before_it_answers() {
-        Cluster room = new Cluster(3, id -> Cluster.config(id, false, true, ReadOption.SAFE, RaftConfig.Limits.NONE));
-        Cluster.Member leader = room.member(1);
-        room.elect(1);
-        room.isolate(2);
-        room.tickAll(20);
-        room.propose(1, "x");
+    void inactive_follower_gets_no_snapshot_until_it_responds() {
+        Cluster nodes = new Cluster(3, id -> Cluster.config(id, false, true, ReadOption.SAFE, RaftConfig.Limits.NONE));
+        Cluster.Member leader = nodes.member(1);
+        nodes.elect(1);
+        nodes.isolate(2);
+        nodes.tickAll(20);
+        nodes.propose(1, "x");
         leader.log.snapshotTaken(new Snapshot(new EntryId(1, 2), TEN.configuration()));
         leader.log.compact(2);
         leader.raw.reportUnreachable(TWO);
         leader.raw.propose(Bytes.utf8("y"));
-        room.drain(leader);
-        assertThat(room.take()).isNotEmpty().noneMatch(InstallSnapshot.class::isInstance);
-        room.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 0));
-        assertThat(room.take()).hasOnlyElementsOfType(InstallSnapshot.class).hasSize(1);
+        nodes.drain(leader);
+        assertThat(nodes.take()).isNotEmpty().noneMatch(InstallSnapshot.class::isInstance);
+        nodes.deliver(new HeartbeatResponse(TWO, ONE, 1, 0, 0));
+        assertThat(nodes.take()).hasOnlyElementsOfType(InstallSnapshot.class).hasSize(1);
     }
 
     // ---- the follower's side
@@ -147,7 +147,7 @@ class SnapshotTest {
     }
 
     @Test
-    void a_snapshot_also_replaces_a_longer_log_that_went_another_way() {
+    void snapshot_replaces_a_longer_conflicting_log() {
         Cluster.Member two = cluster.member(2);
         two.load(2, 0, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2);
         cluster.deliver(new InstallSnapshot(ONE, TWO, 3, new Snapshot(new EntryId(3, 10), TEN.configuration())));
@@ -155,7 +155,7 @@ class SnapshotTest {
     }
 
     @Test
-    void a_log_that_holds_the_last_entry_of_a_snapshot_only_learns_that_it_is_committed() {
+    void snapshot_whose_last_entry_is_in_the_log_only_advances_the_commit_index() {
         Cluster.Member two = cluster.member(2);
         two.load(1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
         assertThat(cluster.answers(new InstallSnapshot(ONE, TWO, 1, TEN))).containsExactly(accepted(10));
@@ -167,24 +167,24 @@ class SnapshotTest {
     }
 
     @Test
-    void a_snapshot_brings_its_configuration_along() {
+    void snapshot_installs_its_configuration() {
         Snapshot grown = new Snapshot(TEN.last(), Configuration.of(1, 2, 3, 4));
         cluster.deliver(new InstallSnapshot(ONE, TWO, 1, grown));
         assertThat(cluster.member(2).raw.status().configuration()).isEqualTo(grown.configuration());
     }
 
     @Test
-    void a_snapshot_may_be_from_before_its_receiver_was_added() {
+    void snapshot_from_before_the_receiver_was_added_is_installed() {
         Snapshot before = new Snapshot(TEN.last(), Configuration.of(1, 3));
         assertThat(cluster.answers(new InstallSnapshot(ONE, TWO, 1, before))).containsExactly(accepted(10));
         RawNode two = cluster.member(2).raw;
         assertThat(two.status().configuration()).isEqualTo(before.configuration());
         two.campaign();
-        assertThat(two.role()).as("no member yet").isEqualTo(Role.FOLLOWER);
+        assertThat(two.role()).as("not a member yet").isEqualTo(Role.FOLLOWER);
     }
 
     @Test
-    void nothing_is_promised_or_applied_before_the_snapshot_is_installed() {
+    void nothing_is_acknowledged_or_applied_before_the_snapshot_is_installed() {
         cluster.deliver(new Heartbeat(ONE, TWO, 1, 0, 0, 0));
         RawNode two = cluster.member(2).raw;
         two.step(new InstallSnapshot(ONE, TWO, 1, TEN));
@@ -204,7 +204,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whoever_installs_a_snapshot_votes_but_does_not_campaign() {
+    void node_with_a_pending_snapshot_votes_but_does_not_campaign() {
         RawNode two = cluster.member(2).raw;
         two.step(new InstallSnapshot(ONE, TWO, 1, TEN));
         two.campaign();
@@ -221,7 +221,10 @@ class SnapshotTest {
                         new RequestVoteResponse(TWO, THREE, 3, false, true));
     }
 
-    /** Makes one the leader of eleven entries, the first nine of which it has compacted; three follows, two knows nothing. */
+    /**
+     * Makes node 1 the leader with eleven entries, of which nine are compacted. Node 3 is up to date, and node 2 has an
+     * empty log.
+     */
     private List<Message> leadAndMissTwo() {
         cluster.isolate(2);
         cluster.elect(1);

@@ -20,25 +20,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leadership handed over while other things go on; the single rules are in {@link TransferTest}. */
+/** Leadership transfers that overlap with other events. {@link TransferTest} tests the individual rules. */
 class TransferScenarioTest {
     private final Cluster cluster = new Cluster(3);
     private final Cluster.Member one = cluster.member(1);
 
     @BeforeEach
-    void one_leads() {
+    void elect_node_1() {
         cluster.elect(1);
         cluster.tickAll(1);
     }
 
     @Test
-    void who_needs_a_snapshot_first_is_told_to_campaign_once_it_has_that_and_the_rest() {
+    void transferee_that_needs_a_snapshot_gets_timeout_now_only_after_catching_up() {
         cluster.isolate(3);
         cluster.propose(1, "x");
         compact(one, 2);
         cluster.propose(1, "y");
         cluster.heal();
-        one.raw.tick(); // it is heard again, and sent the snapshot
+        one.raw.tick(); // node 3 responds again, and is sent the snapshot
         cluster.lost = m -> m instanceof InstallSnapshot;
         cluster.settle();
         one.raw.transferLeadership(THREE);
@@ -63,7 +63,7 @@ class TransferScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"r3", "l3"})
-    void who_is_removed_or_loses_its_vote_is_transferred_to_no_more(String changes) {
+    void transfer_is_aborted_if_the_transferee_is_removed_or_demoted(String changes) {
         cluster.isolate(3);
         one.raw.propose(change(Transition.AUTO, changes));
         cluster.drain(one);
@@ -75,7 +75,7 @@ class TransferScenarioTest {
     }
 
     @Test
-    void a_change_that_leaves_its_vote_alone_does_not_end_the_transfer() {
+    void change_that_does_not_affect_the_transferee_keeps_the_transfer() {
         cluster.isolate(3);
         one.raw.propose(change(Transition.AUTO, "r2"));
         cluster.drain(one);
@@ -85,7 +85,7 @@ class TransferScenarioTest {
     }
 
     @Test
-    void asking_again_for_the_same_does_not_give_it_more_time() {
+    void repeated_request_does_not_extend_the_transfer_timeout() {
         cluster.isolate(2);
         one.raw.transferLeadership(TWO);
         tick(one, 5);
@@ -97,7 +97,7 @@ class TransferScenarioTest {
     }
 
     @Test
-    void asking_for_another_gives_that_one_its_whole_time() {
+    void request_for_another_transferee_restarts_the_timeout() {
         cluster.isolate(2);
         cluster.isolate(3);
         one.raw.transferLeadership(TWO);
@@ -111,10 +111,10 @@ class TransferScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"r3", "l3"})
-    void who_has_no_vote_does_not_campaign_when_told_to(String changes) {
+    void non_voter_ignores_timeout_now(String changes) {
         changeTo(cluster, one, changes);
         Cluster.Member three = cluster.member(3);
-        three.raw.applyConfChange(change(Transition.AUTO, changes)); // who is removed is not sent the news any more
+        three.raw.applyConfChange(change(Transition.AUTO, changes)); // a removed node is no longer sent the change
         three.raw.step(new TimeoutNow(ONE, THREE, 1));
         assertThat(three.raw.role()).isEqualTo(Role.FOLLOWER);
         assertThat(three.raw.term()).isEqualTo(1);
@@ -122,20 +122,20 @@ class TransferScenarioTest {
     }
 
     @Test
-    void who_campaigns_for_a_transfer_asks_nobody_first() {
-        Cluster room = Script.room(3, true, true);
-        room.elect(1);
-        room.tickAll(1);
-        room.deliver(new TimeoutNow(ONE, TWO, 1));
-        assertThat(room.take())
+    void transfer_campaign_skips_pre_vote() {
+        Cluster nodes = Script.clusterOf(3, true, true);
+        nodes.elect(1);
+        nodes.tickAll(1);
+        nodes.deliver(new TimeoutNow(ONE, TWO, 1));
+        assertThat(nodes.take())
                 .hasSize(2)
                 .allSatisfy(
                         m -> assertThat(((Message.RequestVote) m).campaign()).isEqualTo(Campaign.TRANSFER));
-        assertThat(room.member(2).raw.term()).isEqualTo(2);
+        assertThat(nodes.member(2).raw.term()).isEqualTo(2);
     }
 
     @Test
-    void a_late_wish_of_the_leader_of_an_older_term_is_ignored() {
+    void timeout_now_from_an_older_term_is_ignored() {
         cluster.elect(2);
         cluster.deliver(new TimeoutNow(ONE, THREE, 1));
         assertThat(cluster.member(3).raw.role()).isEqualTo(Role.FOLLOWER);

@@ -16,7 +16,10 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Leadership handed over: §3.10 of the dissertation. PreVote and CheckQuorum, which would stand in the way, are on. */
+/**
+ * Leadership transfer (§3.10 of the dissertation). PreVote and CheckQuorum are enabled, because a transfer must bypass
+ * them.
+ */
 class TransferTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -27,14 +30,14 @@ class TransferTest {
     private final Cluster.Member one = cluster.member(1);
 
     @BeforeEach
-    void one_leads() {
+    void elect_node_1() {
         cluster.elect(1);
         cluster.tickAll(1);
         assertThat(cluster.leader()).isEqualTo(one);
     }
 
     @Test
-    void who_has_the_whole_log_is_told_to_campaign_and_wins_though_all_have_just_heard_the_leader() {
+    void up_to_date_transferee_wins_although_the_leader_is_alive() {
         one.raw.transferLeadership(TWO);
         cluster.drain(one);
         assertThat(cluster.wire).containsExactly(new TimeoutNow(ONE, TWO, 1));
@@ -44,7 +47,7 @@ class TransferTest {
     }
 
     @Test
-    void who_lags_behind_is_brought_up_to_date_first() {
+    void lagging_transferee_is_brought_up_to_date_first() {
         cluster.isolate(2);
         cluster.propose(1, "x");
         cluster.heal();
@@ -57,7 +60,7 @@ class TransferTest {
     }
 
     @Test
-    void who_has_only_a_part_of_what_it_lacked_is_not_told_yet() {
+    void transferee_gets_no_timeout_now_until_it_has_the_whole_log() {
         cluster.isolate(2);
         cluster.propose(1, "x");
         cluster.propose(1, "y");
@@ -73,7 +76,7 @@ class TransferTest {
     }
 
     @Test
-    void proposals_are_refused_meanwhile_and_taken_again_if_it_takes_longer_than_an_election_timeout() {
+    void proposals_are_rejected_during_a_transfer_until_it_times_out() {
         cluster.isolate(2);
         one.raw.transferLeadership(TWO);
         for (int tick = 0; tick < 10; tick++) {
@@ -86,7 +89,7 @@ class TransferTest {
     }
 
     @Test
-    void a_late_acknowledgement_after_a_transfer_that_failed_deposes_nobody() {
+    void late_acknowledgement_after_a_failed_transfer_does_not_depose_the_leader() {
         cluster.isolate(2);
         cluster.propose(1, "x");
         one.raw.transferLeadership(TWO);
@@ -98,7 +101,7 @@ class TransferTest {
     }
 
     @Test
-    void another_wish_takes_the_place_of_the_first_and_the_leader_itself_of_any() {
+    void new_transfer_replaces_the_current_one_and_a_transfer_to_the_leader_cancels_it() {
         cluster.isolate(2);
         one.raw.transferLeadership(TWO);
         one.raw.transferLeadership(ONE);
@@ -111,7 +114,7 @@ class TransferTest {
     }
 
     @Test
-    void nobody_takes_over_who_is_no_voter() {
+    void transfer_to_a_non_voter_is_ignored() {
         one.raw.transferLeadership(NodeId.of(9));
         one.raw.propose(new ConfChange.V2(
                 ConfChange.Transition.AUTO, ConfChange.Single.parseAll("l3"), ByteBuffer.allocate(0)));
@@ -122,7 +125,7 @@ class TransferTest {
     }
 
     @Test
-    void a_follower_passes_the_wish_on() {
+    void follower_forwards_a_transfer_request() {
         cluster.member(3).raw.transferLeadership(TWO);
         cluster.drain(cluster.member(3));
         assertThat(cluster.wire).containsExactly(new TransferLeadership(THREE, ONE, 1, TWO));

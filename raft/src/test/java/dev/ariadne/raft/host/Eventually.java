@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Polls for what other threads bring about, up to a deadline. */
+/** Polls a condition that other threads make true, up to a deadline. */
 final class Eventually {
     private static final long DEADLINE_NANOS = Duration.ofSeconds(15).toNanos();
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports for nodes that are stopped and started again. They lie below those that systems give to outgoing connections, one of which
- * could otherwise take the port of a node while it is down.
+ * Chooses ports for nodes that are restarted. The ports are below the ephemeral range, because an outgoing connection
+ * could otherwise take a node's port while the node is down.
  */
 final class FreePorts {
     private FreePorts() {}

@@ -11,11 +11,13 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever reaches the ports for other nodes cannot keep a cluster from its work. */
+/** A client with access to the peer ports must not be able to stall the cluster. */
+@Tag("live")
 @Timeout(60)
 class HostilePeersTest {
     private static final NodeId ONE = NodeId.of(1);
@@ -25,7 +27,7 @@ class HostilePeersTest {
     Path directory;
 
     @Test
-    void a_cluster_goes_on_beside_them() throws Exception {
+    void cluster_makes_progress_despite_hostile_connections() throws Exception {
         List<String> expected = new ArrayList<>();
         List<Socket> open = new ArrayList<>();
         try (TcpCluster cluster = new TcpCluster(directory)) {
@@ -44,7 +46,7 @@ class HostilePeersTest {
             cluster.everyone_has(expected);
             assertThat(cluster.node(1).refusals)
                     .contains("node 9 incarnation 1 of cluster 78 does not belong to cluster 77")
-                    .contains("node 9 looks for node 8, but this is node " + ONE);
+                    .contains("node 9 tried to connect to node 8, but this is node " + ONE);
             assertThat(cluster.nodes.values()).allMatch(node -> node.failures.isEmpty());
             for (Socket socket : open) {
                 socket.close();
@@ -52,7 +54,7 @@ class HostilePeersTest {
         }
     }
 
-    /** More than may wait, each of which says half a word. */
+    /** Opens more connections than may be pending, each of which sends an incomplete handshake. */
     private static List<Socket> crowd(Address address) throws IOException {
         List<Socket> crowd = new ArrayList<>();
         for (int i = 0; i < 2 * PendingConnections.WAITING_MAX; i++) {

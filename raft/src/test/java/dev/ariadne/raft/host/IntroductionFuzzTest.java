@@ -37,21 +37,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What comes over the port for other nodes, and is meant badly. */
+/** Fuzzes the input of the peer port. */
 class IntroductionFuzzTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
     private static final Identity PEER = new Identity(77, TWO, 22);
 
     @Test
-    void hellos_are_read_or_refused() throws Exception {
+    void handshakes_are_decoded_or_rejected() throws Exception {
         List<byte[]> valid =
                 List.of(new Hello(PEER, ONE, 9021, 9121, true).encode(), new Hello(PEER, ONE, 0, 0).encode());
         new Fuzz("hellos", CodecException.class, 1 << 15, 16).run(valid, IntroductionFuzzTest::seal, Hello::decode);
     }
 
     @Test
-    void rosters_are_read_or_refused() throws Exception {
+    void rosters_are_decoded_or_rejected() throws Exception {
         AddressBook book =
                 AddressBook.of(ONE, new Contact("127.0.0.1:9021", 11)).with(TWO, new Contact("b:1", 0));
         Snapshot membership = new Snapshot(new EntryId(3, 14), Configuration.of(1, 2), book);
@@ -61,9 +61,9 @@ class IntroductionFuzzTest {
                 .run(List.of(roster), IntroductionFuzzTest::seal, Roster::decode);
     }
 
-    /** Several frames in a row. The end of the stream, wherever it comes, is no damage. */
+    /** Fuzzes several consecutive frames. The stream may end at any point without counting as corrupt. */
     @Test
-    void streams_are_read_or_refused() throws Exception {
+    void streams_are_decoded_or_rejected() throws Exception {
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         for (int i = 0; i < 3; i++) {
             stream.write(MessageCodec.encode(77, new Heartbeat(TWO, ONE, 5, i, 0, 0)));
@@ -84,7 +84,7 @@ class IntroductionFuzzTest {
         }
     }
 
-    /** With a checksum that is right for all before it. */
+    /** Replaces the last four bytes with the checksum of the preceding bytes. */
     private static byte[] seal(byte[] contents) {
         if (contents.length >= Integer.BYTES) {
             int end = contents.length - Integer.BYTES;
@@ -97,7 +97,7 @@ class IntroductionFuzzTest {
 
     @Test
     @Timeout(600)
-    void a_node_that_is_talked_nonsense_to_goes_on(@TempDir Path directory) throws Exception {
+    void transport_survives_fuzzed_connections(@TempDir Path directory) throws Exception {
         List<Message> received = new CopyOnWriteArrayList<>();
         AtomicLong failures = new AtomicLong();
         TcpTransport transport = new TcpTransport(
@@ -127,11 +127,11 @@ class IntroductionFuzzTest {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
                 socket.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
                 socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
-                eventually("who makes sense is heard", () -> received.contains(heartbeat));
+                eventually("a valid message is received", () -> received.contains(heartbeat));
             }
             assertThat(failures).hasValue(0);
             eventually(
-                    "nobody's thread is left",
+                    "the connection threads have ended",
                     () -> Thread.getAllStackTraces().keySet().stream()
                                     .filter(thread -> thread.getName().startsWith("from-"))
                                     .count()

@@ -19,7 +19,7 @@ class KnownPeersTest {
     Path directory;
 
     @Test
-    void who_was_met_is_known_after_a_restart() throws IOException {
+    void known_peers_survive_a_restart() throws IOException {
         assertThat(KnownPeers.open(directory).isEmpty()).isTrue();
         KnownPeers.open(directory).meet(TWO, 22);
         assertThat(KnownPeers.open(directory).meet(TWO, 22)).isNull();
@@ -32,19 +32,22 @@ class KnownPeersTest {
     }
 
     @Test
-    void nobody_fills_the_disk_with_names() throws IOException {
+    void number_of_known_peers_is_limited() throws IOException {
         KnownPeers peers = KnownPeers.open(directory);
         for (int id = 1; id <= KnownPeers.PEERS_MAX; id++) {
             assertThat(peers.meet(NodeId.of(id), 22)).isNull();
         }
-        assertThat(peers.meet(NodeId.of(1000), 22)).isEqualTo("256 others have been met, and node 1000 is no member");
+        assertThat(peers.meet(NodeId.of(1000), 22))
+                .isEqualTo("256 peers are already known, and node 1000 is not a member");
         assertThat(peers.meet(TWO, 22)).isNull();
         peers.remember(NodeId.of(1000), 22);
-        assertThat(peers.meet(NodeId.of(1000), 22)).as("a member is always met").isNull();
+        assertThat(peers.meet(NodeId.of(1000), 22))
+                .as("a member is always accepted")
+                .isNull();
     }
 
     @Test
-    void a_changed_bit_or_a_lost_byte_is_refused_with_one_line() throws IOException {
+    void flipped_bit_or_truncation_is_rejected_with_one_line() throws IOException {
         KnownPeers.open(directory).meet(TWO, 22);
         KnownPeers.open(directory).meet(NodeId.of(3), Long.MAX_VALUE);
         Path file = directory.resolve(".peers");
@@ -63,6 +66,6 @@ class KnownPeersTest {
         Files.write(file, contents);
         assertThatThrownBy(() -> KnownPeers.open(directory))
                 .isInstanceOf(IOException.class)
-                .hasMessage(file + " is damaged: its checksum does not match");
+                .hasMessage(file + " is corrupt: its checksum does not match");
     }
 }

@@ -15,37 +15,37 @@ class MailboxTest {
     private static final int SENDERS = 4;
     private static final int LETTERS = 20_000;
 
-    private record Letter(int sender, int number) {}
+    private record Item(int sender, int number) {}
 
-    private final Mailbox<Letter> box = new Mailbox<>();
+    private final Mailbox<Item> box = new Mailbox<>();
 
     @Test
-    void everything_arrives_once_and_in_the_order_of_its_sender() throws InterruptedException {
+    void every_item_arrives_once_and_in_the_order_of_its_producer() throws InterruptedException {
         for (int sender = 0; sender < SENDERS; sender++) {
             send(sender);
         }
-        List<Letter> arrived = new ArrayList<>();
+        List<Item> arrived = new ArrayList<>();
         while (arrived.size() < SENDERS * LETTERS) {
             box.await(Long.MAX_VALUE);
             arrived.addAll(box.takeAll());
         }
         for (int sender = 0; sender < SENDERS; sender++) {
             int from = sender;
-            assertThat(arrived.stream().filter(letter -> letter.sender() == from))
-                    .extracting(Letter::number)
+            assertThat(arrived.stream().filter(item -> item.sender() == from))
+                    .extracting(Item::number)
                     .containsExactlyElementsOf(numbers());
         }
         assertThat(box.takeAll()).isEmpty();
     }
 
     @Test
-    void whoever_sleeps_is_woken() throws InterruptedException {
+    void sleeping_consumer_is_woken() throws InterruptedException {
         Thread taker = Thread.currentThread();
         Thread sender = new Thread(() -> {
             while (LockSupport.getBlocker(taker) != box) {
                 Thread.onSpinWait();
             }
-            box.add(new Letter(0, 0));
+            box.add(new Item(0, 0));
         });
         sender.start();
         while (box.takeAll().isEmpty()) {
@@ -55,17 +55,17 @@ class MailboxTest {
     }
 
     @Test
-    void a_full_one_refuses_until_it_is_emptied_but_not_what_must_not_be_lost() {
-        assertThat(box.offer(new Letter(0, 0), 2)).isTrue();
-        assertThat(box.offer(new Letter(0, 1), 2)).isTrue();
-        assertThat(box.offer(new Letter(0, 2), 2)).isFalse();
-        box.add(new Letter(0, 3));
-        assertThat(box.takeAll()).extracting(Letter::number).containsExactly(0, 1, 3);
-        assertThat(box.offer(new Letter(0, 4), 2)).isTrue();
+    void full_mailbox_rejects_offers_but_accepts_add() {
+        assertThat(box.offer(new Item(0, 0), 2)).isTrue();
+        assertThat(box.offer(new Item(0, 1), 2)).isTrue();
+        assertThat(box.offer(new Item(0, 2), 2)).isFalse();
+        box.add(new Item(0, 3));
+        assertThat(box.takeAll()).extracting(Item::number).containsExactly(0, 1, 3);
+        assertThat(box.offer(new Item(0, 4), 2)).isTrue();
     }
 
     @Test
-    void who_waits_in_vain_goes_on_in_time() throws InterruptedException {
+    void await_returns_after_the_timeout() throws InterruptedException {
         box.await(TimeUnit.MILLISECONDS.toNanos(5));
         box.await(0);
         box.await(-1);
@@ -73,13 +73,13 @@ class MailboxTest {
     }
 
     @Test
-    void an_interrupt_is_not_slept_over() {
+    void await_throws_when_interrupted() {
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> box.await(Long.MAX_VALUE)).isInstanceOf(InterruptedException.class);
     }
 
     private void send(int sender) {
-        new Thread(() -> numbers().forEach(number -> box.add(new Letter(sender, number)))).start();
+        new Thread(() -> numbers().forEach(number -> box.add(new Item(sender, number)))).start();
     }
 
     private static List<Integer> numbers() {

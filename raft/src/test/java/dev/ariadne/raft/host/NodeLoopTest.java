@@ -20,33 +20,33 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class NodeLoopTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
-    private final List<String> story = new CopyOnWriteArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
     private final NodeLoop loop = new NodeLoop("loop", (reason, bug) -> failures.add(reason));
 
     @Test
-    void what_waits_together_is_flushed_together_after_due_ticks() {
-        loop.offer(now -> story.add("a"));
-        loop.offer(now -> story.add("b"));
-        loop.start(new Story());
-        eventually("a turn", () -> story.contains("flush"));
-        assertThat(story.subList(0, 4)).containsExactly("wake", "a", "b", "flush");
+    void queued_inputs_run_after_due_ticks_and_share_one_flush() {
+        loop.offer(now -> events.add("a"));
+        loop.offer(now -> events.add("b"));
+        loop.start(new RecordingNode());
+        eventually("a turn", () -> events.contains("flush"));
+        assertThat(events.subList(0, 4)).containsExactly("wake", "a", "b", "flush");
         loop.close();
         assertThat(failures).isEmpty();
     }
 
     @Test
-    void an_input_that_throws_fails_the_node_once_and_the_rest_still_meets_the_stopped_node() {
+    void throwing_input_fails_the_node_once_and_later_inputs_see_the_stopped_node() {
         loop.offer(now -> {
             throw new IllegalStateException("a bug");
         });
-        loop.offer(now -> story.add("the rest"));
-        loop.start(new Story());
+        loop.offer(now -> events.add("the rest"));
+        loop.start(new RecordingNode());
         eventually("failed", () -> !failures.isEmpty());
         loop.fail("later", null);
         loop.close();
         assertThat(failures).containsExactly("loop: java.lang.IllegalStateException: a bug");
-        assertThat(story).containsSequence("stop loop: java.lang.IllegalStateException: a bug", "the rest");
-        assertThat(loop.offer(now -> story.add("too late"))).isFalse();
+        assertThat(events).containsSequence("stop loop: java.lang.IllegalStateException: a bug", "the rest");
+        assertThat(loop.offer(now -> events.add("too late"))).isFalse();
     }
 
     @Test
@@ -54,23 +54,23 @@ class NodeLoopTest {
         CountDownLatch closing = new CountDownLatch(1);
         loop.offer(now -> {
             loop.fail("enough", null);
-            loop.post(then -> story.add("leftover"));
+            loop.post(then -> events.add("leftover"));
             closing.countDown();
         });
-        loop.start(new Story());
+        loop.start(new RecordingNode());
         eventually("failed", () -> !failures.isEmpty());
         assertThat(closing.getCount()).isZero();
-        assertThat(story.subList(story.size() - 2, story.size())).containsExactly("stop enough", "leftover");
+        assertThat(events.subList(events.size() - 2, events.size())).containsExactly("stop enough", "leftover");
     }
 
     @Test
-    void time_is_what_the_clock_shows_since_the_loop_was_made() {
+    void time_is_measured_from_the_creation_of_the_loop() {
         AtomicLong clock = new AtomicLong(1_000);
         try (NodeLoop wrong = new NodeLoop("wrong", (reason, bug) -> failures.add(reason), clock::get)) {
             clock.set(1_000_000_000_000L);
-            wrong.offer(now -> story.add("at " + now));
-            wrong.start(new Story());
-            eventually("a turn", () -> story.contains("at 999999999000"));
+            wrong.offer(now -> events.add("at " + now));
+            wrong.start(new RecordingNode());
+            eventually("a turn", () -> events.contains("at 999999999000"));
         }
     }
 
@@ -85,10 +85,10 @@ class NodeLoopTest {
                         throw new IllegalStateException("a bug");
                     }
                 },
-                story::add);
-        loop.start(new Story());
+                events::add);
+        loop.start(new RecordingNode());
         jobs.accept("good");
-        eventually("answered on the loop", () -> story.contains("GOOD"));
+        eventually("answered on the loop", () -> events.contains("GOOD"));
         jobs.accept("bad");
         eventually("failed", () -> !failures.isEmpty());
         assertThat(failures).containsExactly("worker: java.lang.IllegalStateException: a bug");
@@ -97,20 +97,20 @@ class NodeLoopTest {
     }
 
     @Test
-    void a_flood_is_cut_off() {
+    void input_queue_is_bounded_except_for_worker_results() {
         int taken = 0;
         while (taken < 1_000_000 && loop.offer(now -> {})) {
             taken++;
         }
         assertThat(taken).isBetween(1, 100_000);
-        loop.post(now -> story.add("answer of a worker"));
-        loop.start(new Story());
-        eventually("it got in", () -> story.contains("answer of a worker"));
+        loop.post(now -> events.add("answer of a worker"));
+        loop.start(new RecordingNode());
+        eventually("the result was processed", () -> events.contains("answer of a worker"));
         loop.close();
     }
 
     @Test
-    void who_brings_an_input_runs_it_while_the_loop_sleeps_if_the_node_allows_it() {
+    void bring_runs_the_input_on_the_calling_thread_if_the_node_allows_it() {
         loop.start(new Movable());
         AtomicReference<Thread> runner = new AtomicReference<>();
         eventually("run here", () -> {
@@ -122,18 +122,20 @@ class NodeLoopTest {
     }
 
     @Test
-    void else_all_runs_on_the_thread_of_the_loop() {
-        loop.start(new Story());
+    void by_default_all_inputs_run_on_the_loop_thread() {
+        loop.start(new RecordingNode());
         for (int i = 0; i < 100; i++) {
-            loop.bring(now -> story.add(Thread.currentThread().getName()));
+            loop.bring(now -> events.add(Thread.currentThread().getName()));
             LockSupport.parkNanos(10_000);
         }
         loop.close();
-        assertThat(story).contains("loop").doesNotContain(Thread.currentThread().getName());
+        assertThat(events)
+                .contains("loop")
+                .doesNotContain(Thread.currentThread().getName());
     }
 
     @Test
-    void turns_of_many_threads_are_one_after_the_other_and_leave_nothing_behind() throws InterruptedException {
+    void turns_on_many_threads_are_serialized_and_lose_no_input() throws InterruptedException {
         int each = 20_000;
         Movable node = new Movable();
         loop.start(node);
@@ -142,7 +144,7 @@ class NodeLoopTest {
             bringers.add(new Thread(() -> {
                 for (int n = 0; n < each; n++) {
                     while (!loop.bring(now -> node.inputs++)) {
-                        Thread.onSpinWait(); // too much waits
+                        Thread.onSpinWait(); // the queue is full
                     }
                 }
             }));
@@ -161,7 +163,7 @@ class NodeLoopTest {
     }
 
     @Test
-    void what_nobody_sees_to_any_more_wakes_the_loop() {
+    void input_that_arrives_during_a_turn_on_another_thread_is_not_stranded() {
         loop.start(new Movable());
         for (int i = 0; i < 200; i++) {
             CountDownLatch under = new CountDownLatch(1);
@@ -172,7 +174,7 @@ class NodeLoopTest {
             }));
             other.start();
             Uninterruptibles.awaitUninterruptibly(under);
-            loop.bring(now -> later.countDown()); // that turn may be under way still, or not
+            loop.bring(now -> later.countDown()); // the other turn may or may not still be running
             assertThat(Uninterruptibles.awaitUninterruptibly(later, Duration.ofSeconds(10)))
                     .isTrue();
         }
@@ -180,20 +182,20 @@ class NodeLoopTest {
     }
 
     @Test
-    void a_turn_elsewhere_may_want_to_be_woken_sooner() {
+    void turn_on_another_thread_can_schedule_an_earlier_wake_up() {
         Movable node = new Movable();
         loop.start(node);
         eventually("asleep", () -> {
-            loop.bring(now -> story.add(Thread.currentThread().getName()));
-            return story.contains(Thread.currentThread().getName());
+            loop.bring(now -> events.add(Thread.currentThread().getName()));
+            return events.contains(Thread.currentThread().getName());
         });
         loop.bring(now -> node.next = now + 1_000_000);
-        eventually("woken", () -> story.contains("woken"));
+        eventually("woken", () -> events.contains("woken"));
         loop.close();
     }
 
     @Test
-    void a_bug_in_a_turn_elsewhere_fails_the_node_and_not_who_ran_it() {
+    void exception_in_a_turn_on_another_thread_fails_the_node_but_not_the_caller() {
         loop.start(new Movable());
         assertThat(loop.bring(now -> {
                     throw new IllegalStateException("a bug");
@@ -201,20 +203,20 @@ class NodeLoopTest {
                 .isTrue();
         eventually("failed", () -> !failures.isEmpty());
         assertThat(failures).containsExactly("loop: java.lang.IllegalStateException: a bug");
-        assertThat(story).containsOnlyOnce("stopped by loop");
+        assertThat(events).containsOnlyOnce("stopped by loop");
         loop.close();
     }
 
     @Test
-    void a_turn_elsewhere_may_close_the_loop() {
+    void turn_on_another_thread_can_close_the_loop() {
         loop.start(new Movable());
         loop.bring(now -> loop.close());
-        eventually("stopped", () -> story.contains("stopped by loop"));
+        eventually("stopped", () -> events.contains("stopped by loop"));
         assertThat(failures).isEmpty();
     }
 
     @Test
-    void answers_to_jobs_of_one_kind_do_not_wait_for_those_of_another() {
+    void results_of_one_job_class_do_not_wait_for_jobs_of_another() {
         ThreadWorkers workers = new ThreadWorkers(loop);
         CountDownLatch first = new CountDownLatch(1);
         CountDownLatch answered = new CountDownLatch(1);
@@ -229,7 +231,7 @@ class NodeLoopTest {
                     answers.accept(batch);
                 },
                 (List<Object> batch) -> {
-                    story.add(batch.toString());
+                    events.add(batch.toString());
                     if (batch.contains("b")) {
                         answered.countDown();
                     }
@@ -237,13 +239,13 @@ class NodeLoopTest {
         loop.start(new Movable());
         List.of("first", "a", "b", 1, 2, "c").forEach(jobs);
         first.countDown();
-        eventually("all are answered", () -> story.contains("[c]"));
-        assertThat(story).endsWith("[1, 2]", "[c]");
+        eventually("all are answered", () -> events.contains("[c]"));
+        assertThat(events).endsWith("[1, 2]", "[c]");
         loop.close();
         workers.close();
     }
 
-    /** Runs on any thread. Its fields are guarded by nothing but the loop. */
+    /** A node that may run on any thread. Only the loop synchronizes its fields. */
     private final class Movable implements NodeLoop.Node {
         private int inputs;
         private int flushed;
@@ -258,7 +260,7 @@ class NodeLoopTest {
         public void wake(long now) {
             if (next <= now) {
                 next = Long.MAX_VALUE;
-                story.add("woken");
+                events.add("woken");
             }
         }
 
@@ -279,18 +281,18 @@ class NodeLoopTest {
 
         @Override
         public void stop(String reason) {
-            story.add("stopped by " + Thread.currentThread().getName());
+            events.add("stopped by " + Thread.currentThread().getName());
         }
     }
 
-    private final class Story implements NodeLoop.Node {
+    private final class RecordingNode implements NodeLoop.Node {
         private long next;
 
         @Override
         public void wake(long now) {
             if (next <= now) {
                 next = now + 1_000_000;
-                story.add("wake");
+                events.add("wake");
             }
         }
 
@@ -301,7 +303,7 @@ class NodeLoopTest {
 
         @Override
         public void flush() {
-            story.add("flush");
+            events.add("flush");
         }
 
         @Override
@@ -311,7 +313,7 @@ class NodeLoopTest {
 
         @Override
         public void stop(String reason) {
-            story.add("stop " + reason);
+            events.add("stop " + reason);
         }
     }
 }

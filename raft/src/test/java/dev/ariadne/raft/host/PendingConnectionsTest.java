@@ -19,20 +19,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PendingConnectionsTest {
     @Test
-    void who_does_not_introduce_itself_in_time_is_turned_out() {
+    void connection_without_a_timely_handshake_is_closed() {
         try (PendingConnections pending = new PendingConnections(20)) {
             Socket silent = new Socket();
             Socket known = new Socket();
             pending.enter(known);
             pending.leave(known);
             pending.enter(silent);
-            eventually("it is turned out", silent::isClosed);
+            eventually("the connection is closed", silent::isClosed);
             assertThat(known.isClosed()).isFalse();
         }
     }
 
     @Test
-    void one_too_many_takes_the_place_of_the_oldest() {
+    void connection_beyond_the_limit_evicts_the_oldest() {
         List<Socket> sockets = new ArrayList<>();
         PendingConnections pending = new PendingConnections(60_000);
         for (int i = 0; i < PendingConnections.WAITING_MAX + 2; i++) {
@@ -49,9 +49,9 @@ class PendingConnectionsTest {
         assertThat(late.isClosed()).isTrue();
     }
 
-    /** None of the threads that are to serve those who call comes to run. */
+    /** The threads that would serve the connections are never started. */
     @Test
-    void who_calls_is_in_it_before_anything_else_happens(@TempDir Path directory) throws IOException {
+    void connection_counts_as_pending_before_its_thread_starts(@TempDir Path directory) throws IOException {
         Address here = new Address("127.0.0.1", 0);
         TcpTransport transport = new TcpTransport(
                 here,
@@ -68,7 +68,7 @@ class PendingConnectionsTest {
             }
             crowd.get(0).setSoTimeout(20_000);
             assertThat(crowd.get(0).getInputStream().read())
-                    .as("the oldest had to go")
+                    .as("the oldest connection was closed")
                     .isEqualTo(-1);
         } finally {
             for (Socket socket : crowd) {
@@ -84,7 +84,7 @@ class PendingConnectionsTest {
     }
 
     @Test
-    void it_is_no_larger_than_its_part_of_the_files_that_may_be_open() {
+    void limit_is_a_share_of_the_open_file_limit() {
         assertThat(OpenFiles.share(1, 64)).isEqualTo(64);
         assertThat(OpenFiles.share(Integer.MAX_VALUE, 64)).isZero();
         assertThat(PendingConnections.WAITING_MAX).isEqualTo(OpenFiles.share(8, 64));

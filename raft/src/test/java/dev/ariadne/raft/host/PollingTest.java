@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A thread whose work comes after a given time, by a clock that each look moves on. */
+/** Simulates a thread whose work arrives after a given time, with a clock that advances on each poll. */
 class PollingTest {
     private static final long MAX = 500;
     private static final long SHORT = 300;
@@ -17,7 +17,7 @@ class PollingTest {
     private int sleeps;
 
     @Test
-    void while_work_comes_soon_it_does_not_sleep() {
+    void thread_does_not_sleep_while_waits_are_short() {
         waits(Polling.PROBATION, SHORT);
         assertThat(looks).as("at first").isZero();
         waits(100, SHORT);
@@ -25,7 +25,7 @@ class PollingTest {
     }
 
     @Test
-    void it_polls_no_longer_than_it_may_and_goes_on_after_one_long_wait() {
+    void polling_time_is_limited_and_polling_continues_after_one_long_wait() {
         waits(100, SHORT);
         waits(1, LONG);
         assertThat(looks).isEqualTo(5);
@@ -42,11 +42,13 @@ class PollingTest {
         assertThat(looks).isZero();
         waits(Polling.PROBATION, SHORT);
         waits(1, SHORT);
-        assertThat(sleeps).as("and begins again however long it was idle").isZero();
+        assertThat(sleeps)
+                .as("polling resumes, however long the thread was idle")
+                .isZero();
     }
 
     @Test
-    void it_does_not_poll_for_a_slow_disk_between_quick_clients() {
+    void thread_does_not_poll_if_short_and_long_waits_alternate() {
         for (int i = 0; i < 200; i++) {
             waits(1, SHORT);
             waits(1, LONG);
@@ -55,7 +57,7 @@ class PollingTest {
     }
 
     @Test
-    void it_stops_at_once_when_another_thread_has_kept_the_processor() {
+    void polling_stops_immediately_when_the_processor_is_contended() {
         waits(100, SHORT);
         nanosPerLook = 3_000;
         waits(1, SHORT);
@@ -64,14 +66,14 @@ class PollingTest {
     }
 
     @Test
-    void without_time_for_it_there_is_no_polling() {
+    void zero_polling_time_disables_polling() {
         polling = new Polling(0, () -> now);
         waits(200, 0);
         assertThat(looks).isZero();
         assertThat(sleeps).isEqualTo(200);
     }
 
-    /** Counts looks and sleeps anew. */
+    /** Resets the counters, and then waits {@code count} times for {@code nanos} each. */
     private void waits(int count, long nanos) {
         looks = 0;
         sleeps = 0;

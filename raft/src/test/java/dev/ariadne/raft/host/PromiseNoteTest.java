@@ -22,14 +22,14 @@ class PromiseNoteTest {
     private Path directory;
 
     @Test
-    void what_was_noted_is_read_again() throws IOException {
+    void saved_promises_are_read_back() throws IOException {
         assertThat(new PromiseNote(directory).read(7)).isEmpty();
         new PromiseNote(directory).write(PROMISES);
         assertThat(new PromiseNote(directory).read(7)).isEqualTo(PROMISES);
     }
 
     @Test
-    void a_note_replaces_one_of_any_length() throws IOException {
+    void new_note_replaces_a_note_of_any_length() throws IOException {
         PromiseNote note = new PromiseNote(directory);
         for (long index : new long[] {1, 2, 3, 4, 1_000_000, 5}) {
             Map<Identity, Promised> promises = Map.of(new Identity(7, NodeId.of(2), 22), new Promised(3, index));
@@ -39,7 +39,7 @@ class PromiseNoteTest {
     }
 
     @Test
-    void a_note_that_is_not_whole_says_nothing() throws IOException {
+    void truncated_or_corrupt_note_is_ignored() throws IOException {
         new PromiseNote(directory).write(PROMISES);
         Path file = directory.resolve(".promised");
         byte[] whole = Files.readAllBytes(file);

@@ -32,7 +32,7 @@ class RosterTest {
             new EntryId(3, 14), Configuration.of(1), AddressBook.of(NodeId.of(1), new Contact("127.0.0.1:9021", 11)));
     private static final Roster ROSTER = new Roster(SELF, 8080, MEMBERSHIP);
 
-    /** Behind the byte of welcome and the length. */
+    /** The offset after the welcome byte and the length. */
     private static final int START = Byte.BYTES + Integer.BYTES;
 
     @TempDir
@@ -62,19 +62,19 @@ class RosterTest {
     }
 
     @Test
-    void whoever_asks_is_told() throws IOException {
+    void any_client_can_request_the_roster() throws IOException {
         assertThat(ask(transport.port())).isEqualTo(ROSTER);
         assertThat(ask(transport.port())).isEqualTo(ROSTER);
     }
 
     @Test
-    void who_does_not_know_its_cluster_says_so() {
+    void node_that_does_not_know_its_cluster_rejects_the_request() {
         membership = null;
         refuses(transport.port(), "node 1 does not know its cluster yet");
     }
 
     @Test
-    void where_nobody_answers_one_line_says_so() throws IOException {
+    void unreachable_node_causes_a_one_line_error() throws IOException {
         int port = transport.port();
         transport.close();
         refuses(port, "Connection refused");
@@ -92,7 +92,7 @@ class RosterTest {
     }
 
     @Test
-    void every_damaged_answer_is_refused() {
+    void corrupt_response_is_rejected() {
         byte[] whole = ROSTER.encode();
         byte[] roster = Arrays.copyOfRange(whole, START, whole.length);
         for (int i = 0; i < roster.length; i++) {

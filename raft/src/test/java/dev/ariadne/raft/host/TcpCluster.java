@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Three nodes that begin a cluster, and two more that may join it. */
+/** Three initial members, and two more nodes that can join. */
 final class TcpCluster implements AutoCloseable {
     private static final long PATIENCE_NANOS = 1_000_000_000L;
 
-    /** Those that run. */
+    /** The running nodes. */
     final Map<Integer, TcpNode> nodes = new TreeMap<>();
 
     private final Path directory;
@@ -49,18 +49,18 @@ final class TcpCluster implements AutoCloseable {
         return addresses.get(NodeId.of(id));
     }
 
-    /** Starts one of the first three. */
+    /** Starts one of the initial members. */
     void start(int id) throws IOException {
         AddressBook first = contact(1, 0).with(NodeId.of(2), contactOf(2, 0)).with(NodeId.of(3), contactOf(3, 0));
         start(id, firstThree(), first);
     }
 
-    /** Starts a node, if it is new one that knows of the first three by hand alone. */
+    /** Starts a joining node, which is configured only with the addresses of the initial members. */
     void join(int id) throws IOException {
         start(id, firstThree(), AddressBook.EMPTY);
     }
 
-    /** Starts a node that nobody tells anything. */
+    /** Starts a node without any configured peers. */
     void restart(int id) throws IOException {
         start(id, Map.of(), AddressBook.EMPTY);
     }
@@ -81,7 +81,7 @@ final class TcpCluster implements AutoCloseable {
         nodes.remove(id).close();
     }
 
-    /** Stops a node and takes its disk. */
+    /** Stops a node and deletes its files. */
     void wipe(int id) throws IOException {
         stop(id);
         try (Stream<Path> files = Files.list(directory.resolve("node-" + id))) {
@@ -105,7 +105,7 @@ final class TcpCluster implements AutoCloseable {
         return new Contact(address(id).toString(), incarnation);
     }
 
-    /** Proposes each number again and again until it is applied somewhere: what a deposed leader took is lost. */
+    /** Proposes each number repeatedly until a node applies it, because a deposed leader can lose a proposal. */
     void propose(int from, int to, List<String> expected) {
         for (int i = from; i < to; i++) {
             String data = Integer.toString(i);
@@ -117,7 +117,7 @@ final class TcpCluster implements AutoCloseable {
         }
     }
 
-    /** Changes the membership, until the leader says that it is the expected one. */
+    /** Proposes a membership change repeatedly until the leader has the expected configuration. */
     void change(String changes, AddressBook contacts, Configuration expected) {
         untilDone(
                 changes,
@@ -163,7 +163,7 @@ final class TcpCluster implements AutoCloseable {
         nodes.keySet().forEach(id -> has(id, expected));
     }
 
-    /** In this order, where what was proposed twice counts once. */
+    /** Waits until the node has applied the expected entries in order, ignoring duplicates. */
     void has(int id, List<String> expected) {
         eventually(
                 "node " + id + " has all",

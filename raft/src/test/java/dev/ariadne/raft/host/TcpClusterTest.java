@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("live")
 @Timeout(60)
 class TcpClusterTest {
     @TempDir
@@ -52,7 +54,7 @@ class TcpClusterTest {
     }
 
     @Test
-    void a_member_that_lost_its_disk_is_not_let_in_again() throws IOException {
+    void member_that_lost_its_disk_is_rejected() throws IOException {
         cluster.propose(0, 10, expected);
         cluster.everyone_has(expected);
 
@@ -64,18 +66,20 @@ class TcpClusterTest {
                 + "; remove it from the cluster and add it again with this incarnation";
         eventually("refused by 1", () -> cluster.node(1).refusals.contains(line));
         eventually("refused by 2", () -> cluster.node(2).refusals.contains(line));
-        eventually("told so", () -> cluster.node(3).refusals.stream().anyMatch(told -> told.endsWith(line)));
+        eventually(
+                "node 3 receives the reason",
+                () -> cluster.node(3).refusals.stream().anyMatch(told -> told.endsWith(line)));
         cluster.propose(10, 20, expected);
         cluster.has(1, expected);
         assertThat(cluster.node(3).applied).isEmpty();
     }
 
     @Test
-    void a_machine_that_throws_stops_its_node_and_says_so() {
+    void state_machine_exception_stops_the_node_and_is_reported() {
         cluster.propose(0, 1, expected);
         cluster.nodes.values().forEach(node -> node.propose("poison"));
 
-        // Two of three: after that nobody is left to tell the third that the entry is committed.
+        // Only two of three may fail, because then no node is left to send the commit index to the third.
         eventually(
                 "two fail",
                 () -> cluster.nodes.values().stream()

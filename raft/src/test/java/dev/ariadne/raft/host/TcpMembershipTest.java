@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The members of a cluster change while it runs. */
+/** Membership changes in a running TCP cluster. */
+@Tag("live")
 @Timeout(60)
 class TcpMembershipTest {
     private static final NodeId FOUR = NodeId.of(4);
@@ -41,7 +43,7 @@ class TcpMembershipTest {
     }
 
     @Test
-    void a_fourth_node_joins_takes_part_and_knows_everybody_from_its_log() throws IOException {
+    void fourth_node_joins_and_finds_its_peers_in_its_log_after_a_restart() throws IOException {
         cluster.propose(0, 10, expected);
         cluster.join(4);
         add_four();
@@ -62,7 +64,7 @@ class TcpMembershipTest {
     }
 
     @Test
-    void a_member_that_was_removed_is_dialled_no_more() throws IOException {
+    void removed_member_is_no_longer_dialled() throws IOException {
         cluster.change("r3", AddressBook.EMPTY, Configuration.of(1, 2));
         cluster.propose(0, 1, expected);
         cluster.has(1, expected);
@@ -70,7 +72,7 @@ class TcpMembershipTest {
         Address three = cluster.address(3);
         cluster.stop(3);
         try (ServerSocket heir = new ServerSocket(three.port(), 10, InetAddress.getLoopbackAddress())) {
-            // whoever called it back while it ran may try once more
+            // A node that had connected back to it as a guest may try once more.
             int calls = 0;
             while (isCalled(heir)) {
                 calls++;
@@ -80,7 +82,7 @@ class TcpMembershipTest {
     }
 
     @Test
-    void a_member_that_lost_its_disk_is_let_in_after_it_was_added_again() throws IOException {
+    void member_that_lost_its_disk_is_admitted_after_being_added_again() throws IOException {
         cluster.propose(0, 10, expected);
         cluster.everyone_has(expected);
         cluster.wipe(3);
@@ -115,7 +117,7 @@ class TcpMembershipTest {
 
         cluster.start(3);
         cluster.has(3, expected);
-        assertThat(cluster.leads(4)).as("nobody else did it").isTrue();
+        assertThat(cluster.leads(4)).as("node 4 is still the leader").isTrue();
         assertThat(cluster.node(3).addresses().get(FOUR)).isNotNull();
     }
 
@@ -138,7 +140,7 @@ class TcpMembershipTest {
 
         cluster.start(3);
         cluster.has(3, expected);
-        assertThat(cluster.leads(2)).as("nobody else did it").isTrue();
+        assertThat(cluster.leads(2)).as("node 2 is still the leader").isTrue();
     }
 
     private void add_four() {
@@ -152,7 +154,7 @@ class TcpMembershipTest {
         eventually("node 4 knows", () -> cluster.node(4).configuration().equals(Configuration.of(1, 2, 3, 4)));
     }
 
-    /** Before whoever dials has tried twice. */
+    /** Whether a connection arrives within one reconnection interval. */
     private static boolean isCalled(ServerSocket server) throws IOException {
         server.setSoTimeout(1_200);
         try {

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 
-/** A bare replica over TCP, whose machine is the list of all that was applied. */
+/** A minimal node over TCP, whose state machine records the applied entries. */
 final class TcpNode implements AutoCloseable {
     static final long CLUSTER = 77;
     private static final RaftNodeConfig CONFIG = new RaftNodeConfig(
@@ -56,10 +56,10 @@ final class TcpNode implements AutoCloseable {
     private final RaftNode node;
 
     /**
-     * Starts it.
+     * Starts the node.
      *
-     * @param byHand the others, while its log does not say who they are
-     * @param first what an empty disk is formatted with
+     * @param byHand the addresses of the peers, used until the log provides the membership
+     * @param first the initial members, for formatting an empty disk
      */
     TcpNode(int id, Address listen, Map<NodeId, Address> byHand, AddressBook first, Path directory) throws IOException {
         loop = new NodeLoop("node-" + id, (reason, bug) -> failures.add(reason));
@@ -107,12 +107,12 @@ final class TcpNode implements AutoCloseable {
         return node.identity().incarnation();
     }
 
-    /** For the loop alone. */
+    /** Returns the node, which may be used only on the loop. */
     RaftNode raft() {
         return node;
     }
 
-    /** Runs something on the loop. */
+    /** Runs a function on the loop and returns its result. */
     <T> T ask(LongFunction<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         loop.offer(now -> answer.complete(question.apply(now)));
@@ -140,12 +140,12 @@ final class TcpNode implements AutoCloseable {
 
         @Override
         public Iterable<Bytes> snapshot() {
-            throw new AssertionError("never due");
+            throw new AssertionError("no snapshot is expected");
         }
 
         @Override
         public void restore(long lastIndex, Iterator<Bytes> pieces) {
-            throw new AssertionError("never sent");
+            throw new AssertionError("no snapshot is expected");
         }
     }
 
@@ -174,7 +174,7 @@ final class TcpNode implements AutoCloseable {
 
         @Override
         public void stop(String reason) {
-            // nobody waits for a bare node
+            // There are no waiting callers to fail.
         }
     }
 }

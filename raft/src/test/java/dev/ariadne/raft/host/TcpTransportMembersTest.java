@@ -30,11 +30,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is real and was told of node 2 by hand; the test plays all others. */
+/** Node 1 is a real transport that is configured with the address of node 2. The test simulates all other nodes. */
+@Tag("live")
 @Timeout(60)
 class TcpTransportMembersTest {
     private static final NodeId ONE = NodeId.of(1);
@@ -77,31 +79,31 @@ class TcpTransportMembersTest {
         }
     }
 
-    // ---- whom it dials
+    // ---- outgoing connections
 
     @Test
-    void who_was_given_by_hand_counts_until_there_is_a_book() throws IOException {
+    void configured_peers_are_used_until_the_membership_is_known() throws IOException {
         Socket byHand = accept(two, TWO, 22);
         transport.members(AddressBook.EMPTY);
         arrives(byHand, TWO);
         transport.members(book(ONE, 11, two).with(THREE, contact(three, 0)));
         ended(byHand);
         arrives(accept(three, THREE, 33), THREE);
-        nobody_calls(two);
+        assertNoConnection(two);
     }
 
     @Test
-    void a_member_that_moves_is_dialled_where_it_is() throws IOException {
+    void member_that_moves_is_dialled_at_its_new_address() throws IOException {
         transport.members(book(TWO, 0, two));
         Socket before = accept(two, TWO, 22);
         transport.members(book(TWO, 0, three));
         ended(before);
         arrives(accept(three, TWO, 22), TWO);
-        nobody_calls(two);
+        assertNoConnection(two);
     }
 
     @Test
-    void a_book_that_says_the_same_leaves_everything_as_it_is() throws IOException {
+    void unchanged_address_book_keeps_the_connections() throws IOException {
         Socket byHand = accept(two, TWO, 22);
         transport.members(book(TWO, 0, two));
         transport.members(book(TWO, 0, two));
@@ -109,14 +111,14 @@ class TcpTransportMembersTest {
     }
 
     @Test
-    void a_book_that_says_whom_it_has_met_leaves_everything_as_it_is() throws IOException {
+    void recording_the_connected_incarnation_keeps_the_connections() throws IOException {
         transport.members(book(TWO, 0, two));
         Socket dialled = accept(two, TWO, 22);
         arrives(dialled, TWO);
         Socket called = welcomed(hello(TWO, 22, 0));
         transport.members(book(TWO, 22, two));
         called.getOutputStream().write(MessageCodec.encode(77, new Heartbeat(TWO, ONE, 9, 0, 0, 0)));
-        eventually("it is still heard", () -> !received.isEmpty());
+        eventually("the connection still delivers messages", () -> !received.isEmpty());
         arrives(dialled, TWO);
         transport.members(book(TWO, 22, three));
         ended(dialled);
@@ -124,14 +126,14 @@ class TcpTransportMembersTest {
     }
 
     @Test
-    void a_book_from_before_the_start_counts() throws IOException {
+    void address_book_set_before_the_start_is_used() throws IOException {
         transport.close();
         begin(book(THREE, 0, three));
         arrives(accept(three, THREE, 33), THREE);
     }
 
     @Test
-    void an_address_that_is_none_is_told_and_skipped() throws IOException {
+    void invalid_address_is_reported_and_skipped() throws IOException {
         transport.members(book(THREE, 0, three).with(TWO, new Contact("over there", 0)));
         assertThat(refusals)
                 .containsExactly("node 2 cannot be dialled: 'over there' is not an address"
@@ -139,16 +141,16 @@ class TcpTransportMembersTest {
         arrives(accept(three, THREE, 33), THREE);
     }
 
-    // ---- which incarnation
+    // ---- incarnations
 
     @Test
-    void the_incarnation_in_the_book_is_let_in_and_no_other() throws IOException {
+    void only_the_incarnation_in_the_address_book_is_admitted() throws IOException {
         transport.members(book(TWO, 22, two));
-        refused(hello(TWO, 23, 0), "node 2 comes as incarnation 23, but the member is incarnation 22");
+        refused(hello(TWO, 23, 0), "node 2 connected as incarnation 23, but the member is incarnation 22");
         Socket first = welcomed(hello(TWO, 22, 0));
         transport.members(book(TWO, 23, two));
         ended(first);
-        refused(hello(TWO, 22, 0), "node 2 comes as incarnation 22, but the member is incarnation 23");
+        refused(hello(TWO, 22, 0), "node 2 connected as incarnation 22, but the member is incarnation 23");
         welcomed(hello(TWO, 23, 0));
 
         transport.close();
@@ -161,15 +163,15 @@ class TcpTransportMembersTest {
     }
 
     @Test
-    void the_caller_keeps_to_the_book_too() throws IOException {
+    void outgoing_connection_also_checks_the_incarnation() throws IOException {
         transport.members(book(TWO, 22, three));
         ended(accept(three, TWO, 23));
         arrives(accept(three, TWO, 22), TWO);
-        assertThat(refusals).containsExactly("node 2 comes as incarnation 23, but the member is incarnation 22");
+        assertThat(refusals).containsExactly("node 2 connected as incarnation 23, but the member is incarnation 22");
     }
 
     @Test
-    void who_left_the_book_is_forgotten_so_that_another_can_be_met() throws IOException {
+    void removed_member_is_forgotten_so_that_its_id_can_be_reused() throws IOException {
         transport.members(book(TWO, 0, two).with(THREE, contact(three, 0)));
         Socket first = welcomed(hello(TWO, 22, 0));
         transport.members(book(THREE, 0, three));
@@ -179,9 +181,9 @@ class TcpTransportMembersTest {
         welcomed(hello(TWO, 23, 0));
     }
 
-    /** After a restart it may be older than what is remembered. */
+    /** After a restart, the first address book may be older than the record of known peers. */
     @Test
-    void the_first_book_makes_nobody_forgotten() throws IOException {
+    void first_address_book_does_not_remove_known_peers() throws IOException {
         welcomed(hello(TWO, 22, 0));
         transport.members(book(THREE, 0, three));
         assertThat(KnownPeers.open(directory).isEmpty()).isFalse();
@@ -194,7 +196,7 @@ class TcpTransportMembersTest {
     // ---- guests
 
     @Test
-    void who_is_not_in_the_book_is_called_back_until_it_leaves() throws IOException {
+    void guest_is_dialled_back_until_it_disconnects() throws IOException {
         transport.members(book(TWO, 0, two));
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, nine.getLocalPort()));
@@ -203,12 +205,12 @@ class TcpTransportMembersTest {
         assertThat(transport.clientAddress(NINE)).isEqualTo(new Address("127.0.0.1", 9129));
         guest.close();
         ended(answers);
-        nobody_calls(nine);
+        assertNoConnection(nine);
         assertThat(transport.clientAddress(NINE)).isNull();
     }
 
     @Test
-    void a_guest_that_comes_again_is_called_where_it_listens_now() throws IOException {
+    void reconnecting_guest_is_dialled_at_its_new_port() throws IOException {
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, three.getLocalPort()));
         acceptAs(three, NINE, 99, 0);
@@ -218,7 +220,7 @@ class TcpTransportMembersTest {
     }
 
     @Test
-    void a_guest_becomes_a_member_when_the_book_names_it() throws IOException {
+    void guest_becomes_a_member_when_the_address_book_lists_it() throws IOException {
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, three.getLocalPort()));
         Socket answers = acceptAs(three, NINE, 99, 0);
@@ -228,17 +230,17 @@ class TcpTransportMembersTest {
         Socket link = accept(nine, NINE, 99);
         welcomed(hello(NINE, 99, three.getLocalPort())).close();
         arrives(link, NINE);
-        nobody_calls(three);
+        assertNoConnection(three);
     }
 
     @Test
-    void who_calls_back_is_not_called_back() throws IOException {
+    void guest_without_a_peer_port_is_not_dialled_back() throws IOException {
         welcomed(hello(NINE, 99, 0));
         assertThat(transport.clientAddress(NINE)).isNull();
     }
 
     @Test
-    void the_oldest_guest_goes_when_there_are_too_many() throws IOException {
+    void oldest_guest_is_evicted_when_there_are_too_many() throws IOException {
         List<Socket> guests = new ArrayList<>();
         for (int i = 0; i <= PeerLinks.GUESTS_MAX; i++) {
             guests.add(welcomed(hello(NodeId.of(100 + i), i, three.getLocalPort())));
@@ -250,21 +252,21 @@ class TcpTransportMembersTest {
         }
     }
 
-    // ---- strangers
+    // ---- unrecognized leaders
 
     @Test
-    void a_leader_under_the_id_of_a_member_is_heard_and_answered_beside_it_but_gets_no_vote() throws IOException {
+    void unrecognized_leader_exchanges_leader_messages_but_gets_no_vote() throws IOException {
         transport.members(book(TWO, 22, three));
         Socket member = accept(three, TWO, 22);
         ServerSocket other = listen();
         Socket stranger = welcomed(leader(TWO, 23, other.getLocalPort()));
         Socket answers = acceptAs(other, TWO, 23, 0);
-        assertThat(refusals).containsExactly("node 2 comes as incarnation 23, but the member is incarnation 22");
+        assertThat(refusals).containsExactly("node 2 connected as incarnation 23, but the member is incarnation 22");
 
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
         stranger.getOutputStream().write(MessageCodec.encode(77, new TimeoutNow(TWO, ONE, 5)));
         stranger.getOutputStream().write(MessageCodec.encode(77, heartbeat));
-        eventually("it is heard", () -> received.contains(heartbeat));
+        eventually("the heartbeat is received", () -> received.contains(heartbeat));
         assertThat(received).containsExactly(heartbeat);
         assertThat(transport.strangersMessages()).isOne();
 
@@ -274,12 +276,12 @@ class TcpTransportMembersTest {
         transport.send(answer);
         byte[] frame = MessageCodec.encode(77, answer);
         assertThat(answers.getInputStream().readNBytes(frame.length))
-                .as("and nothing that was meant for the member")
+                .as("only the response, and nothing that was meant for the member")
                 .isEqualTo(frame);
     }
 
     @Test
-    void a_stranger_that_the_book_names_comes_again_as_the_member() throws IOException {
+    void unrecognized_leader_reconnects_as_the_member_once_the_address_book_lists_it() throws IOException {
         transport.members(book(TWO, 22, two));
         Socket stranger = welcomed(leader(TWO, 23, three.getLocalPort()));
         Socket answers = acceptAs(three, TWO, 23, 0);
@@ -290,17 +292,17 @@ class TcpTransportMembersTest {
     }
 
     @Test
-    void a_stranger_that_hangs_up_is_not_called_any_more() throws IOException {
+    void unrecognized_leader_that_disconnects_is_no_longer_dialled() throws IOException {
         transport.members(book(TWO, 22, two));
         Socket stranger = welcomed(leader(TWO, 23, three.getLocalPort()));
         Socket answers = acceptAs(three, TWO, 23, 0);
         stranger.close();
         ended(answers);
-        nobody_calls(three);
+        assertNoConnection(three);
     }
 
     @Test
-    void a_leader_says_that_it_leads() throws IOException {
+    void handshake_includes_the_leader_flag() throws IOException {
         transport.leads(true);
         transport.members(book(THREE, 33, three));
         three.setSoTimeout(10_000);
@@ -310,7 +312,7 @@ class TcpTransportMembersTest {
                 .isEqualTo(new Hello(SELF, THREE, transport.port(), 8080, true).encode());
     }
 
-    // ---- the others
+    // ---- simulated peers
 
     private ServerSocket listen() throws IOException {
         ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -330,7 +332,7 @@ class TcpTransportMembersTest {
         return AddressBook.of(id, contact(server, incarnation));
     }
 
-    /** Every node that the test plays serves clients at port 9129. */
+    /** Every simulated node has client port 9129. */
     private static Hello hello(NodeId from, long incarnation, int peerPort) {
         return new Hello(new Identity(77, from, incarnation), ONE, peerPort, 9129);
     }
@@ -339,7 +341,7 @@ class TcpTransportMembersTest {
         return new Hello(new Identity(77, from, incarnation), ONE, peerPort, 9129, true);
     }
 
-    /** Takes the call that a member gets. */
+    /** Accepts the transport's connection to a member. */
     private Socket accept(ServerSocket server, NodeId as, long incarnation) throws IOException {
         return acceptAs(server, as, incarnation, transport.port());
     }
@@ -398,12 +400,12 @@ class TcpTransportMembersTest {
 
     private static void ended(Socket socket) throws IOException {
         while (socket.getInputStream().read() != -1) {
-            // what was sent before
+            // Skip the data that was sent earlier.
         }
     }
 
-    /** Before whoever dials has tried twice. */
-    private static void nobody_calls(ServerSocket server) throws IOException {
+    /** Checks that no connection arrives within one reconnection interval. */
+    private static void assertNoConnection(ServerSocket server) throws IOException {
         server.setSoTimeout(1_200);
         assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is real; the test plays node 2. */
+/** Node 1 is a real transport. The test simulates node 2. */
 @Timeout(60)
 class TcpTransportTest {
     private static final NodeId ONE = NodeId.of(1);
@@ -67,7 +67,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void a_port_in_use_is_refused_with_one_line() {
+    void port_in_use_causes_a_one_line_error() {
         Address taken = new Address("127.0.0.1", peer.getLocalPort());
         assertThatThrownBy(() -> new TcpTransport(taken, Wire.PLAIN, Map.of(), refusals::add, (reason, bug) -> {}))
                 .isInstanceOf(IOException.class)
@@ -75,7 +75,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void a_port_is_free_again_once_it_is_closed() throws IOException {
+    void port_is_free_after_close() throws IOException {
         Address listen = new Address("127.0.0.1", transport.port());
         for (int i = 0; i < 300; i++) {
             transport.close();
@@ -85,7 +85,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void messages_arrive_after_an_introduction() throws IOException {
+    void messages_arrive_after_the_handshake() throws IOException {
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
         try (Socket socket = dial(new Hello(PEER, ONE, 0, 9121))) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -98,26 +98,26 @@ class TcpTransportTest {
     }
 
     @Test
-    void strangers_are_refused_with_one_line() throws IOException {
+    void invalid_handshakes_are_rejected_with_one_line() throws IOException {
         refused(
                 new Hello(new Identity(78, TWO, 22), ONE, 0, 0),
                 "node 2 incarnation 22 of cluster 78 does not belong to cluster 77");
-        refused(new Hello(PEER, NodeId.of(3), 0, 0), "node 2 looks for node 3, but this is node 1");
-        refused(new Hello(new Identity(77, ONE, 22), ONE, 0, 0), "there is another node 1");
+        refused(new Hello(PEER, NodeId.of(3), 0, 0), "node 2 tried to connect to node 3, but this is node 1");
+        refused(new Hello(new Identity(77, ONE, 22), ONE, 0, 0), "another node also has ID 1");
         byte[] damaged = new Hello(PEER, ONE, 0, 0).encode();
         damaged[20] ^= 1;
-        refused(damaged, "whoever comes from /127.0.0.1 is no node: a hello does not match its checksum");
-        refused(new byte[Hello.BYTES], "whoever comes from /127.0.0.1 is no node: a hello cannot begin with 0");
+        refused(damaged, "the client at /127.0.0.1 is not a Raft peer: the handshake does not match its checksum");
+        refused(new byte[Hello.BYTES], "the client at /127.0.0.1 is not a Raft peer: invalid handshake magic 0");
     }
 
     @Test
-    void who_says_more_than_a_hello_reads_why_it_is_refused() throws IOException {
+    void peer_that_sends_more_than_the_handshake_still_receives_the_rejection() throws IOException {
         byte[] more = Arrays.copyOf(new Hello(PEER, NodeId.of(3), 0, 0).encode(), 100_000);
-        refused(more, "node 2 looks for node 3, but this is node 1");
+        refused(more, "node 2 tried to connect to node 3, but this is node 1");
     }
 
     @Test
-    void another_incarnation_is_refused_even_after_a_restart() throws IOException {
+    void different_incarnation_is_rejected_even_after_a_restart() throws IOException {
         dial(new Hello(PEER, ONE, 0, 0)).getInputStream().readNBytes(1 + Hello.BYTES);
         String line = "node 2 lost its disk: it came back as incarnation 23;"
                 + " remove it from the cluster and add it again with this incarnation";
@@ -129,13 +129,13 @@ class TcpTransportTest {
     }
 
     @Test
-    void the_caller_checks_whom_it_reached() throws IOException {
+    void outgoing_connection_checks_the_cluster_of_the_peer() throws IOException {
         hangs_up_on(new Hello(new Identity(78, TWO, 22), ONE, 0, 0));
         assertThat(refusals).containsExactly("node 2 incarnation 22 of cluster 78 does not belong to cluster 77");
     }
 
     @Test
-    void the_caller_hangs_up_on_another_incarnation_than_it_met() throws IOException {
+    void outgoing_connection_is_closed_if_the_incarnation_has_changed() throws IOException {
         try (Socket met = dial(new Hello(PEER, ONE, 0, 0))) {
             met.getInputStream().readNBytes(1 + Hello.BYTES);
             hangs_up_on(new Hello(new Identity(77, TWO, 23), ONE, 0, 0));
@@ -157,7 +157,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void a_damaged_frame_ends_the_connection_and_is_counted() throws IOException {
+    void corrupt_frame_closes_the_connection_and_is_counted() throws IOException {
         byte[] flipped = MessageCodec.encode(77, new Heartbeat(TWO, ONE, 5, 0, 0, 0));
         flipped[flipped.length - 1] ^= 1;
         ends_the_connection(flipped);
@@ -169,9 +169,9 @@ class TcpTransportTest {
         assertThat(received).isEmpty();
     }
 
-    /** The whole of it far exceeds what queue and socket hold, so a sender that waited would wait for ever. */
+    /** The data far exceeds the queue and the socket buffers, so a blocking sender would hang. */
     @Test
-    void a_peer_that_sleeps_blocks_nobody() throws IOException {
+    void peer_that_does_not_read_does_not_block_the_sender() throws IOException {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
         Message message = new AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), 0);
         try (Socket asleep = peer.accept()) {
@@ -188,7 +188,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void what_had_to_wait_for_a_slow_peer_arrives_whole_and_in_order() throws Exception {
+    void messages_queued_for_a_slow_peer_arrive_intact_and_in_order() throws Exception {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
         try (Socket slow = peer.accept()) {
             DataInputStream in = new DataInputStream(slow.getInputStream());
@@ -225,7 +225,7 @@ class TcpTransportTest {
     }
 
     @Test
-    void a_peer_that_comes_back_is_found_again() throws IOException {
+    void transport_reconnects_to_a_restarted_peer() throws IOException {
         for (int life = 0; life < 3; life++) {
             try (Socket socket = peer.accept()) {
                 socket.getInputStream().readNBytes(Hello.BYTES);

@@ -21,7 +21,9 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
-/** An authority that signs certificates for a test. They are made anew each time, so none of them expires in a repository. */
+/**
+ * A certificate authority for tests. Certificates are generated on each run, so no checked-in certificate can expire.
+ */
 public final class TestAuthority {
     private static final byte[] ECDSA_WITH_SHA256 = {0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2};
     private static final byte[] COMMON_NAME = {0x55, 4, 3};
@@ -34,7 +36,7 @@ public final class TestAuthority {
     private final String name;
     private final KeyPair keys = keys();
 
-    /** Files of a certificate and of its key. */
+    /** The files of a certificate and its key. */
     public record Signed(Path certificate, Path key) {}
 
     public TestAuthority(Path directory, String name) throws IOException {
@@ -51,17 +53,17 @@ public final class TestAuthority {
         return directory.resolve(name + ".pem");
     }
 
-    /** Signs for a common name and 127.0.0.1, for a day. */
+    /** Issues a certificate for a common name and 127.0.0.1, valid for one day. */
     public Signed sign(String commonName) throws IOException {
         return sign(commonName, Duration.ofDays(1), 1, "localhost");
     }
 
-    /** Signs for a common name, 127.0.0.2 and the host "elsewhere", for a day. */
+    /** Issues a certificate for a common name, 127.0.0.2 and the host "elsewhere", valid for one day. */
     public Signed signForElsewhere(String commonName) throws IOException {
         return sign(commonName, Duration.ofDays(1), 2, "elsewhere");
     }
 
-    /** Signs what has expired. */
+    /** Issues a certificate that has already expired. */
     public Signed signExpired(String commonName) throws IOException {
         return sign(commonName, Duration.ofHours(-1), 1, "localhost");
     }
@@ -78,7 +80,7 @@ public final class TestAuthority {
         return new Signed(certificate, key);
     }
 
-    /** What a side uses that shows a certificate of this authority, and believes its others. */
+    /** Returns a context that presents the given certificate and trusts this authority. */
     public SSLContext context(Signed own) throws IOException {
         return Pem.context(own.certificate(), own.key(), certificate());
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is real and talks over TLS; the test plays all others. */
+/** Node 1 is a real transport that uses TLS. The test simulates all other nodes. */
 @Timeout(60)
 class WireTest {
     private static final NodeId ONE = NodeId.of(1);
@@ -84,7 +84,7 @@ class WireTest {
     }
 
     @Test
-    void with_the_certificate_of_a_node_messages_arrive() throws IOException {
+    void messages_arrive_from_a_peer_with_a_valid_certificate() throws IOException {
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
         try (Socket socket = dial(ours.sign("node-2"))) {
             assertThat(introduced(socket)).isEqualTo(PeerLink.WELCOME);
@@ -95,9 +95,9 @@ class WireTest {
                 .isEqualTo(SELF);
     }
 
-    /** It looks after the connection whenever it has nothing to say, by a read that mostly runs out of time. */
+    /** An idle link checks its connection with a read that normally times out, which must not break the connection. */
     @Test
-    void what_it_sends_arrives_after_a_silence_too() throws Exception {
+    void messages_still_arrive_after_an_idle_period() throws Exception {
         try (Socket socket = peer.accept()) {
             Socket talk = wire(ours.sign("node-2")).accepted(socket);
             DataInputStream in = new DataInputStream(talk.getInputStream());
@@ -135,7 +135,7 @@ class WireTest {
 
     private static boolean quiet(DataInputStream in) throws IOException {
         try {
-            assertThat(in.read()).as("the connection goes on").isNotNegative();
+            assertThat(in.read()).as("the connection stays open").isNotNegative();
             return false;
         } catch (java.net.SocketTimeoutException e) {
             return true;
@@ -143,8 +143,8 @@ class WireTest {
     }
 
     @Test
-    void a_node_cannot_pass_for_another() throws IOException {
-        String line = "who says to be node 2 has a certificate for [localhost, node-3], not for node-2";
+    void node_cannot_impersonate_another() throws IOException {
+        String line = "the peer that claims to be node 2 has a certificate for [localhost, node-3], not for node-2";
         try (Socket socket = dial(ours.sign("node-3"))) {
             assertThat(introduced(socket)).isEqualTo(PeerLink.REFUSED);
             assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
@@ -153,15 +153,15 @@ class WireTest {
         assertThat(refusals).contains(line);
         try (Socket socket = peer.accept()) {
             Socket talk = wire(ours.sign("node-3")).accepted(socket);
-            assertThat(talk.getInputStream().read()).as("nothing is said to it").isEqualTo(-1);
+            assertThat(talk.getInputStream().read()).as("no data is sent to it").isEqualTo(-1);
         }
-        eventually("told", () -> refusals.contains("at 127.0.0.1:" + peer.getLocalPort() + ": " + line));
+        eventually("reported", () -> refusals.contains("at 127.0.0.1:" + peer.getLocalPort() + ": " + line));
         assertThatThrownBy(() -> Roster.ask(impostor(), wire(ours.sign("node-2")), 5_000))
                 .hasMessageEndingWith(
-                        "who says to be node 1 has a certificate for [localhost, node-3], not for node-1");
+                        "the peer that claims to be node 1 has a certificate for [localhost, node-3], not for node-1");
     }
 
-    /** Answers one question as if it was node 1. */
+    /** Responds to one roster request while claiming to be node 1. */
     private Address impostor() throws IOException {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         AddressBook book = AddressBook.of(ONE, new Contact("127.0.0.1:9021", 11));
@@ -181,35 +181,35 @@ class WireTest {
         return new Address("127.0.0.1", server.getLocalPort());
     }
 
-    /** Though it goes by the same name. */
+    /** The other authority has the same name. */
     @Test
-    void the_certificate_of_another_authority_is_refused() throws IOException {
+    void certificate_from_another_authority_is_rejected() throws IOException {
         TestAuthority theirs = new TestAuthority(Files.createDirectory(directory.resolve("theirs")), "ours");
         TestAuthority.Signed foreign = theirs.sign("node-2");
         refuses(
                 Wire.tls(Pem.context(foreign.certificate(), foreign.key(), ours.certificate())),
-                "whoever comes from /127.0.0.1 is no node: its certificate is of another authority");
+                "the client at /127.0.0.1 is not a Raft peer: its certificate was issued by an untrusted authority");
         try (Socket socket = peer.accept()) {
             assertThatThrownBy(() -> wire(theirs, foreign).accepted(socket)).isInstanceOf(IOException.class);
         }
         eventually(
                 "told",
                 () -> refusals.contains("node 2 at 127.0.0.1:" + peer.getLocalPort()
-                        + " cannot be reached securely: its certificate is of another authority"));
+                        + " cannot be reached securely: its certificate was issued by an untrusted authority"));
     }
 
     @Test
-    void an_expired_certificate_is_refused() throws IOException {
+    void expired_certificate_is_rejected() throws IOException {
         refuses(
                 wire(ours.signExpired("node-2")),
-                "whoever comes from /127.0.0.1 is no node: its certificate has expired: NotAfter: ");
+                "the client at /127.0.0.1 is not a Raft peer: its certificate has expired: NotAfter: ");
     }
 
     @Test
-    void who_shows_no_certificate_or_speaks_no_tls_is_refused() throws IOException {
+    void peer_without_a_certificate_or_without_tls_is_rejected() throws IOException {
         refuses(
                 Wire.tls(Pem.context(null, null, ours.certificate())),
-                "whoever comes from /127.0.0.1 is no node: it shows no certificate of this authority");
+                "the client at /127.0.0.1 is not a Raft peer: it presented no certificate from the trusted authority");
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
             plain.setSoTimeout(10_000);
             plain.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
@@ -218,7 +218,7 @@ class WireTest {
         eventually(
                 "told",
                 () -> refusals.contains(
-                        "whoever comes from /127.0.0.1 is no node: Unsupported or unrecognized SSL message"));
+                        "the client at /127.0.0.1 is not a Raft peer: Unsupported or unrecognized SSL message"));
     }
 
     private void refuses(Wire wire, String line) throws IOException {
@@ -230,11 +230,11 @@ class WireTest {
                     })
                     .isInstanceOf(IOException.class);
         }
-        eventually("told", () -> refusals.stream().anyMatch(told -> told.startsWith(line)));
+        eventually("reported", () -> refusals.stream().anyMatch(told -> told.startsWith(line)));
     }
 
     @Test
-    void files_that_are_not_what_they_should_be_are_named() throws IOException {
+    void errors_name_the_invalid_pem_file() throws IOException {
         TestAuthority.Signed one = ours.sign("node-1");
         TestAuthority.Signed two = ours.sign("node-2");
         Path none = directory.resolve("none");
@@ -248,7 +248,11 @@ class WireTest {
         says(letter, one.key(), authority, letter + " holds no certificate in PEM form");
         says(torn, one.key(), authority, torn + " holds a certificate that cannot be read: ");
         says(one.certificate(), letter, authority, letter + " holds no RSA, EC or EdDSA key in PEM form");
-        says(one.certificate(), old, authority, old + " holds an EC PRIVATE KEY; what is needed is PKCS#8");
+        says(
+                one.certificate(),
+                old,
+                authority,
+                old + " holds an EC PRIVATE KEY, but an unencrypted PKCS#8 key is required");
         says(one.certificate(), two.key(), authority, two.key() + " is not the key of the certificate in ");
         says(one.certificate(), one.key(), letter, letter + " holds no certificate in PEM form");
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class BytesTest {
     @Test
-    void what_was_copied_in_or_out_may_change_without_changing_the_bytes() {
+    void changing_a_copied_array_does_not_change_the_bytes() {
         byte[] array = {1, 2, 3};
         Bytes bytes = Bytes.copyOf(array);
         array[0] = 9;
@@ -17,14 +17,14 @@ class BytesTest {
     }
 
     @Test
-    void a_buffer_gives_what_remains_in_it_and_is_consumed() {
+    void copy_of_a_buffer_consumes_its_remaining_bytes() {
         ByteBuffer buffer = ByteBuffer.wrap(new byte[] {1, 2, 3}).position(1);
         assertThat(Bytes.copyOf(buffer)).isEqualTo(Bytes.wrap(new byte[] {2, 3}));
         assertThat(buffer.hasRemaining()).isFalse();
     }
 
     @Test
-    void equal_content_makes_equal_bytes_and_nothing_else_does() {
+    void equality_depends_only_on_the_content() {
         assertThat(Bytes.utf8("ab"))
                 .isEqualTo(Bytes.copyOf(new byte[] {'a', 'b'}))
                 .hasSameHashCodeAs(Bytes.utf8("ab"));
@@ -33,14 +33,14 @@ class BytesTest {
     }
 
     @Test
-    void only_what_has_no_byte_is_empty() {
+    void only_zero_length_is_empty() {
         assertThat(Bytes.EMPTY.isEmpty()).isTrue();
         assertThat(Bytes.copyOf(new byte[0])).isEqualTo(Bytes.EMPTY);
         assertThat(Bytes.wrap(new byte[1]).isEmpty()).isFalse();
     }
 
     @Test
-    void bytes_are_ordered_without_sign_and_a_prefix_comes_first() {
+    void bytes_are_compared_unsigned_and_a_prefix_comes_first() {
         Bytes low = Bytes.wrap(new byte[] {0x7f});
         Bytes longer = Bytes.wrap(new byte[] {0x7f, 0});
         Bytes high = Bytes.wrap(new byte[] {(byte) 0x80});
@@ -50,7 +50,7 @@ class BytesTest {
     }
 
     @Test
-    void printable_ascii_is_written_as_it_is_and_anything_else_in_hexadecimal() {
+    void to_string_uses_hexadecimal_unless_all_bytes_are_printable() {
         assertThat(Bytes.utf8(" x~")).hasToString(" x~");
         assertThat(Bytes.wrap(new byte[] {'x', 0x1f})).hasToString("0x781f");
         assertThat(Bytes.wrap(new byte[] {'x', 0x7f})).hasToString("0x787f");

@@ -9,17 +9,17 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What entries count against limits. */
+/** Tests the sizes of entries, which count against limits. */
 class EntryTest {
     @Test
-    void data_counts_its_length() {
+    void payload_size_of_data_is_its_length() {
         assertThat(Entry.normal(1, 1, Bytes.EMPTY).payloadSize()).isZero();
         assertThat(Entry.normal(1, 1, Bytes.wrap(new byte[300])).payloadSize()).isEqualTo(300);
         assertThat(Entry.payloadSize(Logs.entries(1, 1, 1))).isEqualTo(20);
     }
 
     @Test
-    void a_change_counts_more_the_more_it_changes_and_the_more_it_says() {
+    void payload_size_of_a_change_grows_with_its_operations_and_context() {
         assertThat(payload("v1", 0)).isPositive();
         assertThat(payload("v1 v2", 0)).isGreaterThan(payload("v1", 0));
         assertThat(payload("v1 v2 v3", 0)).isGreaterThan(payload("v1 v2", 0));
@@ -27,13 +27,13 @@ class EntryTest {
     }
 
     @Test
-    void leaving_a_joint_configuration_counts_nothing_unless_it_says_something() {
+    void leaving_a_joint_configuration_has_no_payload_unless_it_has_a_context() {
         assertThat(payload("", 0)).isZero();
         assertThat(payload("", 50)).isGreaterThan(50);
     }
 
     @Test
-    void the_whole_entry_counts_more_than_its_payload() {
+    void entry_size_exceeds_its_payload_size() {
         Entry small = Entry.normal(1, 1, Bytes.wrap(new byte[10]));
         assertThat(small.size()).isEqualTo(Logs.ENTRY_BYTES);
         assertThat(Entry.normal(1, 128, small.data()).size()).isEqualTo(Logs.ENTRY_BYTES + 1);

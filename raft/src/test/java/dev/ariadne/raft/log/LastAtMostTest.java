@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The hint of a rejection (§5.3) by what it is for rather than by how it is found: over all short logs, no log that a leader could
- * have agrees with ours above the hint, and some log agrees with ours right there.
+ * Tests the rejection hint (§5.3) against its specification, for all short logs. No possible leader log matches the
+ * local log above the hint, and some leader log matches it at the hint.
  */
 class LastAtMostTest {
     private static final int LENGTH_MAX = 4;
@@ -30,7 +30,7 @@ class LastAtMostTest {
     }
 
     @Test
-    void a_compacted_log_gives_what_stands_before_its_first_entry() {
+    void compacted_log_returns_the_position_before_its_first_entry() {
         MemoryLog disk = Logs.durable(1, 2, 2, 4, 4);
         disk.snapshotTaken(Logs.snapshot(2, 3));
         disk.compact(3);
@@ -41,8 +41,9 @@ class LastAtMostTest {
     }
 
     /**
-     * Over all logs with an entry of that term at that index: the highest entry, up to there, that ours shares with one of them. An
-     * older entry at the index itself differs for sure and is the hint nevertheless; who asked goes on below the index anyway.
+     * Returns the highest entry up to {@code index} that the local log shares with any log that has {@code term} at
+     * {@code index}. An entry of an older term at {@code index} itself certainly differs, but is still the hint,
+     * because the leader continues below {@code index} anyway.
      */
     private static EntryId highestAgreement(long[] ours, int index, long term) {
         int highest = ours[index - 1] < term ? index : 0;
@@ -58,7 +59,7 @@ class LastAtMostTest {
         return highest == 0 ? EntryId.ZERO : new EntryId(ours[highest - 1], highest);
     }
 
-    /** The terms of all logs: they never fall. */
+    /** Returns all logs as sequences of non-decreasing terms. */
     private static List<long[]> logs() {
         List<long[]> all = new ArrayList<>();
         all.add(new long[0]);

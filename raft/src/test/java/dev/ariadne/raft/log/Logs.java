@@ -4,7 +4,7 @@ import dev.ariadne.raft.membership.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Entries and logs that tests are about. */
+/** Test fixtures for entries and logs. */
 final class Logs {
     /** Size of every {@link #entry} whose term and index are below 128. */
     static final int ENTRY_BYTES = 18;
@@ -19,7 +19,7 @@ final class Logs {
         return Entry.normal(term, index, Bytes.wrap(new byte[DATA_BYTES]));
     }
 
-    /** Entries of these terms from {@code first} on. */
+    /** Returns entries of the given terms, starting at index {@code first}. */
     static List<Entry> entries(long first, long... terms) {
         List<Entry> entries = new ArrayList<>();
         for (long term : terms) {
@@ -28,7 +28,7 @@ final class Logs {
         return entries;
     }
 
-    /** A log over this disk that applies durable entries only, and as many at once as there are. */
+    /** Returns a log over the storage that applies only durable entries, without a size limit. */
     static RaftLog over(MemoryLog disk, long commit) {
         return new RaftLog(disk, commit, Long.MAX_VALUE, false);
     }
@@ -37,7 +37,7 @@ final class Logs {
         return new Snapshot(new EntryId(term, index), CONFIGURATION);
     }
 
-    /** A durable log of entries of these terms, the first one at index 1. */
+    /** Returns a durable log with entries of the given terms, starting at index 1. */
     static MemoryLog durable(long... terms) {
         return new MemoryLog(snapshot(0, 0), EntryId.ZERO, entries(1, terms));
     }

@@ -13,14 +13,14 @@ class MemoryLogTest {
             Logs.snapshot(3, 3), new EntryId(3, 3), List.of(Logs.entry(3, 4), Logs.entry(4, 5), Logs.entry(5, 6)));
 
     @Test
-    void knows_the_terms_of_its_entries_and_of_the_one_before_them() {
+    void knows_the_terms_of_its_entries_and_of_the_base() {
         assertThat(List.of(2L, 3L, 4L, 5L, 6L, 7L).stream().map(log::termAt)).containsExactly(0L, 3L, 3L, 4L, 5L, 0L);
         assertThat(log.firstIndex()).isEqualTo(4);
         assertThat(log.lastIndex()).isEqualTo(6);
     }
 
     @Test
-    void returns_what_fits_but_at_least_one_entry() {
+    void returns_the_entries_that_fit_but_at_least_one() {
         assertThat(log.entries(4, 7, 0)).extracting(Entry::index).containsExactly(4L);
         assertThat(log.entries(4, 7, 2 * Logs.ENTRY_BYTES - 1))
                 .extracting(Entry::index)
@@ -32,21 +32,21 @@ class MemoryLogTest {
     }
 
     @Test
-    void what_it_returned_does_not_change_with_it() {
+    void returned_entries_are_not_affected_by_later_appends() {
         List<Entry> before = log.entries(4, 7, Long.MAX_VALUE);
         log.append(List.of(Logs.entry(9, 4)));
         assertThat(before).extracting(Entry::term).containsExactly(3L, 4L, 5L);
     }
 
     @Test
-    void an_append_replaces_what_follows_its_first_entry() {
+    void append_replaces_the_entries_from_its_first_index_on() {
         log.append(List.of(Logs.entry(6, 5)));
         assertThat(log.lastIndex()).isEqualTo(5);
         assertThat(log.termAt(5)).isEqualTo(6);
     }
 
     @Test
-    void an_append_leaves_no_gap_and_reaches_no_compacted_entry() {
+    void append_must_not_leave_a_gap_or_overwrite_a_compacted_entry() {
         assertThatThrownBy(() -> log.append(List.of(Logs.entry(6, 8))))
                 .isInstanceOf(VerifyException.class)
                 .hasMessageContaining("a gap after 5/6");
@@ -54,7 +54,7 @@ class MemoryLogTest {
     }
 
     @Test
-    void compaction_forgets_entries_but_not_the_term_of_the_last_one_forgotten() {
+    void compaction_keeps_the_term_of_the_last_discarded_entry() {
         log.snapshotTaken(Logs.snapshot(4, 5));
         log.compact(5);
         assertThat(log.firstIndex()).isEqualTo(6);
@@ -70,7 +70,7 @@ class MemoryLogTest {
     }
 
     @Test
-    void says_what_to_forget_so_that_only_so_many_bytes_are_left() {
+    void excess_is_the_compaction_index_for_a_byte_limit() {
         long size = log.entries(4, 5, 0).get(0).size();
         assertThat(log.excess(6, 0)).isEqualTo(6);
         assertThat(log.excess(6, size - 1)).isEqualTo(6);
@@ -99,7 +99,7 @@ class MemoryLogTest {
     }
 
     @Test
-    void a_recovered_log_holds_its_snapshot() {
+    void recovered_log_must_contain_its_snapshot_index() {
         assertThatThrownBy(() -> new MemoryLog(Logs.snapshot(3, 3), new EntryId(3, 4), List.of()))
                 .isInstanceOf(VerifyException.class);
         assertThatThrownBy(() -> new MemoryLog(Logs.snapshot(3, 5), new EntryId(3, 4), List.of()))

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What {@link RaftLog} is, without asking what is durable: a map of entries after a base. */
+/** A reference model of {@link RaftLog} that ignores durability: a map of entries after a base. */
 final class NaiveLog {
     final TreeMap<Long, Entry> entries = new TreeMap<>();
     EntryId base = EntryId.ZERO;

@@ -16,9 +16,12 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import org.jspecify.annotations.Nullable;
 
-/** The log over a disk that lags behind, against {@link NaiveLog} twice: for what it says, and for what is durable. */
+/**
+ * Compares the log over a lagging disk with two {@link NaiveLog} models: one for its contents and one for its durable
+ * part.
+ */
 class RaftLogPropertyTest {
-    /** What happens next; the meaning of the numbers, each 0 to 99, depends on the kind. */
+    /** One operation. The two numbers range from 0 to 99, and their meaning depends on the kind. */
     record Step(Kind kind, int a, int b) {}
 
     enum Kind {
@@ -54,7 +57,7 @@ class RaftLogPropertyTest {
     }
 
     @Property(seed = "1", tries = 1000, edgeCases = EdgeCasesMode.NONE)
-    void says_what_the_twin_says_and_applies_only_what_is_durable(@ForAll("steps") List<Step> steps) {
+    void matches_the_model_and_applies_only_durable_entries(@ForAll("steps") List<Step> steps) {
         Run run = new Run();
         for (Step step : steps) {
             run.take(step);
@@ -63,7 +66,7 @@ class RaftLogPropertyTest {
         run.finish();
     }
 
-    /** An order for the disk, as {@link dev.ariadne.raft.core.Ready} gives it. */
+    /** A write for the disk, as in a {@link dev.ariadne.raft.core.Ready}. */
     private record Order(
             long term,
             @Nullable Snapshot snapshot,
@@ -207,7 +210,10 @@ class RaftLogPropertyTest {
             assertThat(log.slice(from, to, bytes)).isEqualTo(twin.slice(from, to, bytes));
         }
 
-        /** Once all is written nothing is unstable, the disk holds the log, and all that is committed gets applied. */
+        /**
+         * Completes all writes, then checks that no entry is unstable, the disk holds the log, and all committed
+         * entries are applied.
+         */
         void finish() {
             take(new Step(Kind.TAKE, 0, 0));
             while (!orders.isEmpty()) {

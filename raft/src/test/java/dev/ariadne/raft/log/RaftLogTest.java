@@ -52,7 +52,7 @@ class RaftLogTest {
     }
 
     @Test
-    void what_is_committed_is_never_replaced() {
+    void committed_entries_are_never_replaced() {
         RaftLog log = halfDurable();
         log.commitTo(3);
         assertThatThrownBy(() -> log.append(Logs.entries(3, 3))).isInstanceOf(VerifyException.class);
@@ -91,7 +91,7 @@ class RaftLogTest {
     }
 
     @Test
-    void entries_replaced_on_their_way_are_handed_out_again_and_the_old_answer_does_not_count() {
+    void entries_replaced_during_a_write_are_handed_out_again_and_the_old_acknowledgement_is_ignored() {
         RaftLog log = halfDurable();
         log.takeUnstable();
         log.append(Logs.entries(4, 3, 3));
@@ -101,7 +101,7 @@ class RaftLogTest {
     }
 
     @Test
-    void an_answer_that_comes_late_takes_nothing_back() {
+    void late_storage_acknowledgement_changes_nothing() {
         MemoryLog disk = Logs.durable(1, 1);
         RaftLog log = new RaftLog(disk, 0, Long.MAX_VALUE, false);
         log.append(Logs.entries(3, 2, 2));
@@ -114,7 +114,7 @@ class RaftLogTest {
     }
 
     @Test
-    void the_storage_speaks_only_of_what_was_handed_out() {
+    void storage_may_acknowledge_only_entries_that_were_handed_out() {
         RaftLog log = halfDurable();
         assertThatThrownBy(() -> log.persisted(new EntryId(2, 3))).isInstanceOf(VerifyException.class);
         log.takeUnstable();
@@ -139,7 +139,7 @@ class RaftLogTest {
     }
 
     @Test
-    void entries_may_be_applied_before_they_are_durable_if_their_owner_sees_to_the_order() {
+    void unstable_entries_can_be_applied_if_the_application_persists_them_first() {
         RaftLog log = new RaftLog(Logs.durable(1, 1), 0, Long.MAX_VALUE, true);
         log.append(Logs.entries(3, 2, 2));
         log.commitTo(3);
@@ -147,7 +147,7 @@ class RaftLogTest {
     }
 
     @Test
-    void no_more_is_handed_out_for_applying_than_the_budget_allows_or_one_entry() {
+    void entries_handed_out_for_applying_respect_the_size_limit_but_include_at_least_one() {
         RaftLog log = new RaftLog(Logs.durable(1, 1, 1, 1, 1), 5, 3 * Logs.ENTRY_BYTES, false);
         assertThat(log.takeCommitted()).isEqualTo(Logs.entries(1, 1, 1, 1));
         assertThat(log.hasCommitted()).isFalse();
@@ -168,7 +168,8 @@ class RaftLogTest {
         RaftLog log = new RaftLog(disk, 1, asLargeAsTheBudget.size(), false);
         assertThat(log.takeCommitted()).isEqualTo(Logs.entries(1, 1));
         log.commitTo(3);
-        assertThat(log.takeCommitted()).containsExactly(asLargeAsTheBudget); // a first entry always may
+        // The first entry of a batch is always allowed.
+        assertThat(log.takeCommitted()).containsExactly(asLargeAsTheBudget);
         log.applied(Logs.entries(1, 1));
         assertThat(log.hasCommitted()).isFalse();
         log.applied(List.of(asLargeAsTheBudget));
@@ -176,7 +177,7 @@ class RaftLogTest {
     }
 
     @Test
-    void a_snapshot_stands_for_the_whole_log_and_holds_up_what_follows_it() { // §7
+    void pending_snapshot_replaces_the_log_and_delays_applying_later_entries() { // §7
         MemoryLog disk = Logs.durable(1, 1);
         RaftLog log = Logs.over(disk, 1);
         log.restore(Logs.snapshot(3, 8));
@@ -196,7 +197,7 @@ class RaftLogTest {
     }
 
     @Test
-    void a_newer_snapshot_takes_the_place_of_one_that_is_being_installed() {
+    void newer_snapshot_replaces_a_pending_one() {
         MemoryLog disk = Logs.durable(1, 1);
         RaftLog log = Logs.over(disk, 1);
         log.restore(Logs.snapshot(3, 8));
@@ -209,14 +210,14 @@ class RaftLogTest {
     }
 
     @Test
-    void a_recovered_log_begins_at_its_snapshot_and_knows_no_commit_beyond_its_end() {
+    void recovered_log_starts_at_its_snapshot_and_rejects_a_commit_index_beyond_its_end() {
         RaftLog log = Logs.over(new MemoryLog(Logs.snapshot(2, 4), new EntryId(2, 4), Logs.entries(5, 2, 3)), 0);
         assertThat(log.commit()).isEqualTo(4);
         assertThat(log.applied()).isEqualTo(4);
         assertThatThrownBy(() -> Logs.over(Logs.durable(1, 1), 3)).isInstanceOf(VerifyException.class);
     }
 
-    /** Entries 1/1, 1/2 durable, 2/3, 2/4 not. */
+    /** Returns a log in which 1/1 and 1/2 are durable, and 2/3 and 2/4 are not. */
     private static RaftLog halfDurable() {
         RaftLog log = Logs.over(Logs.durable(1, 1), 0);
         log.append(Logs.entries(3, 2, 2));

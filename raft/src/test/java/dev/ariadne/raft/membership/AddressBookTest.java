@@ -30,12 +30,12 @@ class AddressBookTest {
     }
 
     @Test
-    void an_incarnation_is_said_once() {
+    void incarnation_can_be_set_only_once() {
         AddressBook known = AddressBook.of(TWO, WEST);
         assertThat(known.after(AddressBook.of(TWO, new Contact("east:1", 8)), ids(2)))
                 .isEqualTo(known);
         assertThat(known.after(AddressBook.of(TWO, EAST), ids(2)))
-                .as("it may move, though")
+                .as("the address can still change")
                 .isEqualTo(AddressBook.of(TWO, new Contact("east:1", 7)));
         assertThat(known.after(AddressBook.of(TWO, new Contact("east:1", 7)), ids(2)))
                 .isEqualTo(AddressBook.of(TWO, new Contact("east:1", 7)));
@@ -45,12 +45,12 @@ class AddressBookTest {
     }
 
     @Test
-    void who_is_a_member_no_more_is_forgotten() {
+    void removed_member_is_dropped() {
         assertThat(both.after(AddressBook.EMPTY, ids(2))).isEqualTo(AddressBook.of(TWO, EAST));
     }
 
     @Test
-    void who_does_not_become_a_member_is_not_taken_up() {
+    void contact_of_a_non_member_is_not_added() {
         assertThat(both.after(AddressBook.of(THREE, WEST), ids(1, 2))).isEqualTo(both);
     }
 
@@ -62,7 +62,7 @@ class AddressBookTest {
     }
 
     @Test
-    void a_book_never_changes() {
+    void address_book_is_immutable() {
         TreeMap<NodeId, Contact> contacts = new TreeMap<>(both.contacts());
         AddressBook book = new AddressBook(contacts);
         contacts.put(THREE, WEST);
@@ -74,7 +74,7 @@ class AddressBookTest {
     }
 
     @Test
-    void contacts_are_listed_in_ascending_order_whatever_order_they_came_in() {
+    void contacts_are_sorted_by_id() {
         assertThat(AddressBook.of(THREE, WEST)
                         .with(ONE, EAST)
                         .with(TWO, EAST)
@@ -84,7 +84,7 @@ class AddressBookTest {
     }
 
     @Test
-    void an_incarnation_is_not_negative() {
+    void negative_incarnation_is_rejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Contact("east:1", -1))
                 .withMessage("negative incarnation -1");

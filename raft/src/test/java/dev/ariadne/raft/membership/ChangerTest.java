@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The data files of etcd hold the examples; here is what they leave open, and what must hold for all. */
+/** Covers the cases that etcd's data files omit, and the properties that hold for all changes. */
 class ChangerTest {
     private static final Configuration JOINT = new Configuration(ids(1, 4), ids(1, 2, 3), ids(5), ids(3), false);
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     @Test
-    void what_a_configuration_does_not_admit_is_refused() {
+    void change_that_is_invalid_for_the_configuration_is_rejected() {
         List<Single> none = List.of();
         refused("config is already joint", () -> Changer.enterJoint(JOINT, true, none));
         refused("can't apply simple config change in joint config", () -> Changer.simple(JOINT, none));
@@ -41,14 +41,14 @@ class ChangerTest {
 
     @ParameterizedTest
     @CsvSource({"r1", "l1", "r1 l2", "v2 r1 r2"})
-    void the_last_voter_can_neither_go_nor_learn(String changes) {
+    void last_voter_cannot_be_removed_or_demoted(String changes) {
         refused("removed all voters", () -> Changer.simple(Configuration.of(1), changes(changes)));
         refused("removed all voters", () -> Changer.enterJoint(Configuration.of(1), true, changes(changes)));
     }
 
     @ParameterizedTest
     @CsvSource({"r1 r2 r3", "l1 l2 l3", "r1 l2 r3"})
-    void voters_cannot_all_go_at_once(String changes) {
+    void all_voters_cannot_be_removed_at_once(String changes) {
         Configuration three = Configuration.of(1, 2, 3);
         refused("removed all voters", () -> Changer.simple(three, changes(changes)));
         for (Transition transition : Transition.values()) {
@@ -58,14 +58,14 @@ class ChangerTest {
     }
 
     @Test
-    void leaving_drops_the_outgoing_voters_but_for_those_who_become_learners() throws Exception {
+    void leaving_drops_the_outgoing_voters_except_those_that_become_learners() throws Exception {
         assertThat(Changer.leaveJoint(JOINT))
                 .isEqualTo(new Result(
                         new Configuration(ids(1, 4), List.of(), ids(3, 5), List.of(), false), List.of(), ids(2)));
     }
 
     @Test
-    void a_change_is_applied_in_the_way_that_it_asks_for() throws Exception {
+    void apply_chooses_simple_or_joint_as_the_change_specifies() throws Exception {
         Configuration one = Configuration.of(1);
         assertThat(Changer.apply(one, new V1(0, changes("v2").get(0), NO_BYTES)))
                 .isEqualTo(Changer.simple(one, changes("v2")));
@@ -77,7 +77,7 @@ class ChangerTest {
         assertThat(Changer.apply(JOINT, V2.LEAVE_JOINT)).isEqualTo(Changer.leaveJoint(JOINT));
     }
 
-    /** Voters 1, 2, 3 and learner 4. What is known of a member's log is lost with the membership, and only with it. */
+    /** Starts with voters 1, 2, 3 and learner 4. A member's progress is lost exactly when it is removed. */
     @ParameterizedTest
     @CsvSource({
         "v5,       5, ''",
@@ -92,7 +92,7 @@ class ChangerTest {
         "v5 r5,   '', ''",
         "r9 u9,   '', ''"
     })
-    void a_simple_change_says_who_is_new_and_who_is_gone(String changes, String added, String removed)
+    void simple_change_reports_added_and_removed_members(String changes, String added, String removed)
             throws Exception {
         Configuration before = new Configuration(ids(1, 2, 3), List.of(), ids(4), List.of(), false);
         Result result = Changer.simple(before, changes(changes));
@@ -102,7 +102,7 @@ class ChangerTest {
 
     @ParameterizedTest
     @CsvSource({"r2,'',''", "r2 v2,'',''", "r2 l2,'',''", "r4,'',4", "r4 v4,4,''", "v5 l5 r3,5,''"})
-    void who_votes_in_the_outgoing_half_stays(String changes, String added, String removed) throws Exception {
+    void outgoing_voters_remain_members(String changes, String added, String removed) throws Exception {
         Configuration before = new Configuration(ids(1, 2, 3), List.of(), ids(4), List.of(), false);
         Result result = Changer.enterJoint(before, false, changes(changes));
         assertThat(result.added()).map(NodeId::toString).isEqualTo(words(added));
@@ -130,7 +130,10 @@ class ChangerTest {
         }
     }
 
-    /** etcd restores a stored configuration by the changes that lead there; ours is used as it is, and must be the same. */
+    /**
+     * etcd restores a stored configuration by replaying changes. This library uses it directly, and the results must
+     * agree.
+     */
     @Property(seed = "2", tries = 1_000)
     void changes_lead_to_every_legal_configuration(@ForAll long seed) throws Exception {
         Configuration stored = Configurations.random(new Random(seed), 6);
@@ -156,7 +159,7 @@ class ChangerTest {
     }
 
     @Property(seed = "3", tries = 1_000)
-    void members_change_by_those_named_and_a_second_time_nothing_does(@ForAll long seed) throws Exception {
+    void reported_members_match_the_configuration_and_changes_are_idempotent(@ForAll long seed) throws Exception {
         RandomGenerator random = new Random(seed);
         List<Single> changes = new ArrayList<>(random(random));
         changes.add(new Single(Kind.ADD_VOTER, NodeId.of(1)));
@@ -170,7 +173,7 @@ class ChangerTest {
         members.addAll(result.added());
         assertThat(result.configuration().members()).containsExactlyElementsOf(members);
 
-        // of several changes to one node the last decides, and it may be repeated
+        // The last change to a node determines its state, and repeating that change has no effect.
         TreeMap<NodeId, Single> last = new TreeMap<>();
         changes.stream().filter(c -> c.kind() != Kind.UPDATE).forEach(c -> last.put(c.node(), c));
         List<Single> repeated = new ArrayList<>(changes);
@@ -178,9 +181,9 @@ class ChangerTest {
         assertThat(Changer.enterJoint(before, false, repeated).configuration()).isEqualTo(result.configuration());
     }
 
-    /** What makes changes safe (§6): no two disjoint sets can decide, one by the old rule and one by the new. */
+    /** The safety condition of §6: no quorum of the old configuration is disjoint from a quorum of the new one. */
     @Test
-    void every_quorum_of_before_shares_a_voter_with_every_quorum_of_after() throws Exception {
+    void every_old_quorum_overlaps_every_new_quorum() throws Exception {
         int simple = 0;
         int joint = 0;
         List<List<Single>> changes = changesUpToTwo();
@@ -214,12 +217,12 @@ class ChangerTest {
             boolean oldRule = decides(before, set);
             boolean newRule = decides(after, 15 - set);
             assertThat(oldRule && newRule)
-                    .as("%s of %s and the others of %s", set, before, after)
+                    .as("set %s in %s, and its complement in %s", set, before, after)
                     .isFalse();
         }
     }
 
-    /** Whether those of the four nodes whose bit is set make a quorum. */
+    /** Whether the nodes whose bits are set form a quorum. */
     private static boolean decides(Configuration configuration, int set) {
         return configuration.quorum().committedIndex(id -> set >> (id.value() - 1) & 1) > 0;
     }
@@ -248,7 +251,7 @@ class ChangerTest {
         return all;
     }
 
-    /** Leaves node 1 alone, so that there always is a voter. */
+    /** Never changes node 1, so that a voter always remains. */
     private static List<Single> random(RandomGenerator random) {
         List<Single> changes = new ArrayList<>();
         int count = 1 + random.nextInt(9);

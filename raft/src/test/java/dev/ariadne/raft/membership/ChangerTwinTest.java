@@ -9,13 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every change of up to three steps in every configuration of three nodes, against a twin that looks at one node at a time and knows
- * nothing of sets.
+ * Compares every change of up to three operations, in every configuration of three nodes, with a reference model that
+ * tracks each node separately.
  */
 class ChangerTwinTest {
     private static final int NODES = 3;
 
-    /** What one node is in a configuration, and whether what is known of its log is fresh. */
+    /** The state of one node in a configuration, and whether it counts as newly added. */
     private static final class Fate {
         boolean votes;
         boolean outgoing;
@@ -34,7 +34,7 @@ class ChangerTwinTest {
             wasMember = member;
         }
 
-        /** The last change decides what it is; a node that nobody tracks is new when it comes. */
+        /** The last change determines the node's role. A node is new if it was not a member when it was added. */
         void take(Kind kind) {
             if (kind == Kind.UPDATE) {
                 return;
@@ -48,7 +48,7 @@ class ChangerTwinTest {
     }
 
     @Test
-    void simple_changes_do_to_each_node_what_they_say() {
+    void simple_changes_match_the_model() {
         int applied = 0;
         for (Configuration before : configurations()) {
             for (List<Single> changes : changes()) {
@@ -70,7 +70,7 @@ class ChangerTwinTest {
     }
 
     @Test
-    void joint_changes_do_to_each_node_what_they_say_when_entered_and_when_left() throws ConfChangeException {
+    void entering_and_leaving_a_joint_configuration_match_the_model() throws ConfChangeException {
         int applied = 0;
         for (Configuration before : configurations()) {
             for (List<Single> changes : changes()) {
@@ -151,13 +151,13 @@ class ChangerTwinTest {
 
     private static void refused(String why, Attempt attempt) {
         try {
-            throw new AssertionError("not refused, " + why + ": " + attempt.run());
+            throw new AssertionError("expected the rejection: " + why + ": " + attempt.run());
         } catch (ConfChangeException e) {
             assertThat(e.getMessage()).isEqualTo(why);
         }
     }
 
-    /** Each node a voter, a learner, or neither; at least one a voter. */
+    /** Returns all configurations in which each node is a voter, a learner or absent, with at least one voter. */
     private static List<Configuration> configurations() {
         List<Configuration> all = new ArrayList<>();
         for (int code = 0; code < 27; code++) {

@@ -35,12 +35,12 @@ class ConfChangeTest {
         "JOINT_EXPLICIT, v1,    joint",
         "JOINT_EXPLICIT, v1 r2, joint"
     })
-    void the_transition_and_the_number_of_changes_decide_how(Transition transition, String changes, String how) {
+    void transition_and_number_of_changes_determine_simple_or_joint(Transition transition, String changes, String how) {
         assertThat(how(new V2(transition, Single.parseAll(changes), NO_BYTES))).isEqualTo(how);
     }
 
     @Test
-    void the_first_kind_is_always_simple() {
+    void v1_change_is_always_simple() {
         assertThat(how(new V1(7, new Single(Kind.REMOVE, NodeId.of(1)), NO_BYTES)))
                 .isEqualTo("simple");
     }
@@ -54,7 +54,7 @@ class ConfChangeTest {
     }
 
     @Test
-    void the_compact_form_is_read_and_written() {
+    void text_form_is_parsed_and_printed() {
         List<Single> changes = List.of(
                 new Single(Kind.ADD_VOTER, NodeId.of(1)),
                 new Single(Kind.ADD_LEARNER, NodeId.of(2)),
@@ -68,7 +68,7 @@ class ConfChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x1", "v", "1", "v-1", "v1l2", "v 1", "v9223372036854775808", "v99999999999999999999"})
-    void what_is_no_change_is_named(String text) {
+    void parse_error_names_the_invalid_word(String text) {
         String word = text.split(" ", 2)[0];
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Single.parseAll("v1 " + text))
@@ -76,7 +76,7 @@ class ConfChangeTest {
     }
 
     @Test
-    void a_change_keeps_its_bytes_whatever_happens_to_those_it_was_given_and_gives() {
+    void context_is_copied_and_read_only() {
         byte[] address = {1, 2, 3};
         V2 change = new V2(JOINT_IMPLICIT, List.of(), ByteBuffer.wrap(address, 1, 2));
         V1 first = new V1(1, new Single(Kind.UPDATE, null), ByteBuffer.wrap(address, 1, 2));
@@ -91,7 +91,7 @@ class ConfChangeTest {
     }
 
     @Test
-    void a_change_says_what_it_is() {
+    void to_string_shows_the_transition_and_the_changes() {
         assertThat(new V1(7, new Single(Kind.REMOVE, NodeId.of(3)), NO_BYTES)).hasToString("r3");
         assertThat(new V2(JOINT_EXPLICIT, Single.parseAll("v1 l2"), NO_BYTES)).hasToString("JOINT_EXPLICIT v1 l2");
         assertThat(V2.LEAVE_JOINT).hasToString("AUTO").isEqualTo(new V2(AUTO, List.of(), NO_BYTES));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Changes of the membership for tests. */
+/** Generates membership changes for tests. */
 public final class ConfChanges {
     private ConfChanges() {}
 
-    /** Of either form, with anything in it that it can hold. */
+    /** Returns a V1 or V2 change with random contents. */
     public static ConfChange random(RandomGenerator random) {
         byte[] context = new byte[random.nextInt(10)];
         random.nextBytes(context);

@@ -19,7 +19,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_joint_configuration_knows_everybody_and_what_they_are() {
+    void joint_configuration_lists_the_members_and_roles_of_both_halves() {
         Configuration joint = new Configuration(ids(1, 5), ids(1, 2, 3), ids(4), ids(3), true);
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.members()).isEqualTo(ids(1, 2, 3, 4, 5));
@@ -29,7 +29,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_replica_that_is_to_join_knows_nobody() {
+    void empty_configuration_has_no_members() {
         Configuration nobody = Configuration.of();
         assertThat(nobody.isJoint()).isFalse();
         assertThat(nobody.members()).isEmpty();
@@ -37,7 +37,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void contradictions_are_refused() {
+    void inconsistent_configurations_are_rejected() {
         refused("members, but no voter", NONE, NONE, ids(1), NONE, false);
         refused("members, but no voter", NONE, ids(1), NONE, NONE, false);
         refused("1 is a learner and a voter", ids(1), NONE, ids(1), NONE, false);

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Configurations for tests. */
+/** Generates configurations for tests. */
 public final class Configurations {
     private Configurations() {}
 
-    /** A legal configuration with a voter, as often joint as not, whose members are among those with ids 1 to {@code idMax}. */
+    /**
+     * Returns a valid configuration with at least one voter and IDs from 1 to {@code idMax}. About half of them are
+     * joint.
+     */
     public static Configuration random(RandomGenerator random, int idMax) {
         boolean joint = random.nextBoolean();
         List<NodeId> voters = new ArrayList<>();

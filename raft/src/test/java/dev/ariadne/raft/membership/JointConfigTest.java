@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** All pairs of halves among four nodes, judged by definitions that nobody would ship. */
+/** Compares all pairs of halves among four nodes with brute-force definitions. */
 class JointConfigTest {
     private static final int NODES = 4;
 
     @Test
-    void a_vote_is_decided_exactly_when_the_missing_answers_cannot_change_it() {
+    void vote_is_decided_exactly_when_the_missing_responses_cannot_change_it() {
         for (List<Boolean> answers : combinations(Arrays.asList(true, false, null))) {
             Map<NodeId, Boolean> votes = new TreeMap<>();
             for (int node = 1; node <= NODES; node++) {
@@ -41,7 +41,7 @@ class JointConfigTest {
     }
 
     @Test
-    void the_voters_are_those_of_both_halves_once_and_in_order() {
+    void voters_of_both_halves_are_listed_once_and_in_order() {
         assertThat(joint(Configurations.ids(2, 4), Configurations.ids(1, 2, 3)).voters())
                 .isEqualTo(Configurations.ids(1, 2, 3, 4));
     }
@@ -62,7 +62,7 @@ class JointConfigTest {
         return new JointConfig(new Majority(incoming), new Majority(outgoing));
     }
 
-    /** Tries all that the silent could still say. */
+    /** Tries every combination of the missing votes. */
     private static VoteResult naiveVote(List<NodeId> incoming, List<NodeId> outgoing, Map<NodeId, Boolean> votes) {
         boolean won = false;
         boolean lost = false;
@@ -86,7 +86,7 @@ class JointConfigTest {
                 committed = index;
             }
         }
-        // what nobody acknowledged is committed only where nobody is asked
+        // An index that no node has acknowledged is committed only if there are no voters.
         return committed == 6 ? Long.MAX_VALUE : committed;
     }
 
@@ -104,7 +104,7 @@ class JointConfigTest {
         return ids;
     }
 
-    /** All lists of one value for each node. */
+    /** Returns all lists with one value per node. */
     private static <T> List<List<T>> combinations(List<T> values) {
         List<List<T>> all = List.of(List.of());
         for (int node = 1; node <= NODES; node++) {

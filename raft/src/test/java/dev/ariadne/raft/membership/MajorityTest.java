@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** All cases up to five voters, judged by definitions that nobody would ship. */
+/** Compares all cases of up to five voters with brute-force definitions. */
 class MajorityTest {
     private static final int VOTERS_MAX = 5;
 
@@ -24,7 +24,7 @@ class MajorityTest {
     }
 
     @Test
-    void a_vote_is_decided_exactly_when_the_missing_answers_cannot_change_it() {
+    void vote_is_decided_exactly_when_the_missing_responses_cannot_change_it() {
         for (int n = 1; n <= VOTERS_MAX; n++) {
             for (List<Boolean> answers : combinations(n, Arrays.asList(true, false, null))) {
                 assertThat(of(n).vote(votes(answers))).as("%s", answers).isEqualTo(naiveVote(answers));
@@ -33,7 +33,7 @@ class MajorityTest {
     }
 
     @Test
-    void votes_of_strangers_do_not_count() {
+    void votes_of_non_members_do_not_count() {
         Map<NodeId, Boolean> votes = new TreeMap<>(Map.of(NodeId.of(1), true, NodeId.of(8), true, NodeId.of(9), true));
         assertThat(of(3).vote(votes)).isEqualTo(VoteResult.PENDING);
     }
@@ -50,7 +50,7 @@ class MajorityTest {
     }
 
     @Test
-    void without_voters_nothing_stands_in_the_way() {
+    void empty_majority_wins_every_vote_and_commits_everything() {
         assertThat(of(0).committedIndex(voter -> 0)).isEqualTo(Long.MAX_VALUE);
         assertThat(of(0).vote(new TreeMap<>())).isEqualTo(VoteResult.WON);
     }
@@ -75,7 +75,7 @@ class MajorityTest {
         return votes;
     }
 
-    /** Tries all that the silent voters could still say. */
+    /** Tries every combination of the missing votes. */
     private static VoteResult naiveVote(List<Boolean> answers) {
         List<Integer> silent = new ArrayList<>();
         for (int i = 0; i < answers.size(); i++) {
@@ -103,7 +103,7 @@ class MajorityTest {
         return won > 0 ? VoteResult.WON : VoteResult.LOST;
     }
 
-    /** Counts down from the highest index that anybody has. */
+    /** Counts down from the highest acknowledged index. */
     private static long naiveCommitted(List<Long> acknowledged) {
         for (long index = 7; index > 0; index--) {
             long candidate = index;

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** A state machine that remembers everything, one piece of its snapshots for each entry. */
+/** A state machine that records all entries. Its snapshot has one piece per entry. */
 final class ListMachine implements StateMachine {
     /** An entry that cannot be applied. */
     static final String POISON = "poison";
 
     final List<String> data = new ArrayList<>();
 
-    /** The reads that it may serve, in the order in which it heard so. */
+    /** The reads that became readable, in order. */
     final List<Long> readable = new ArrayList<>();
 
     boolean failsSnapshots;
@@ -21,7 +21,7 @@ final class ListMachine implements StateMachine {
     @Override
     public void apply(Entry entry) {
         if (entry.data().equals(Bytes.utf8(POISON))) {
-            throw new IllegalStateException("tastes bad");
+            throw new IllegalStateException("poisoned entry");
         }
         if (!entry.data().isEmpty()) {
             data.add(entry.data().toUtf8());
@@ -31,7 +31,7 @@ final class ListMachine implements StateMachine {
     @Override
     public Iterable<Bytes> snapshot() {
         if (failsSnapshots) {
-            throw new IllegalStateException("no film");
+            throw new IllegalStateException("snapshot failed");
         }
         return data.stream().map(Bytes::utf8).toList();
     }
@@ -44,7 +44,7 @@ final class ListMachine implements StateMachine {
     @Override
     public void restore(long lastIndex, Iterator<Bytes> pieces) {
         if (failsSnapshots) {
-            throw new IllegalStateException("no film");
+            throw new IllegalStateException("snapshot failed");
         }
         data.clear();
         pieces.forEachRemaining(piece -> data.add(piece.toUtf8()));

@@ -19,7 +19,7 @@ class PendingReadsTest {
     }
 
     @Test
-    void reads_are_taken_by_index_and_then_in_the_order_of_their_answers() {
+    void reads_are_taken_by_index_and_then_in_response_order() {
         answered(1, 9);
         answered(3, 7);
         answered(2, 7);
@@ -29,26 +29,26 @@ class PendingReadsTest {
     }
 
     @Test
-    void an_answer_for_what_is_applied_already_is_taken_at_once() {
+    void read_whose_index_is_already_applied_is_taken_immediately() {
         assertThat(reads.take(9)).isEmpty();
         answered(1, 7);
         assertThat(reads.take(9)).containsExactly(1L);
     }
 
     @Test
-    void an_answer_to_an_earlier_life_is_dropped() {
+    void response_from_before_a_restart_is_dropped() {
         reads.answered(new ReadState(7, new PendingReads(4).context(1)));
         assertThat(reads.take(7)).isEmpty();
     }
 
     @Test
-    void no_two_reads_of_two_lives_share_a_context() {
+    void contexts_are_unique_across_reads_and_restarts() {
         assertThat(reads.context(1)).isNotEqualTo(reads.context(2)).isNotEqualTo(new PendingReads(4).context(1));
         assertThat(reads.context(1)).isEqualTo(reads.context(1));
     }
 
     @Test
-    void a_context_that_is_no_replicas_is_a_bug() {
+    void malformed_context_is_an_assertion_error() {
         assertThatThrownBy(() -> reads.answered(new ReadState(7, Bytes.utf8("?"))))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("no context of ours: ReadState[index=7");

@@ -1,6 +1,6 @@
 package dev.ariadne.raft.node;
 
-import static dev.ariadne.raft.node.Room.FORMATTED;
+import static dev.ariadne.raft.node.NodeCluster.FORMATTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Campaign;
@@ -20,21 +20,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What stops a node, and that nothing leaves it from then on. */
+/** Tests the failures that stop a node, and that a stopped node sends nothing. */
 class RaftNodeFailureTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
 
-    private final Room room = new Room(3);
-    private final Room.Replica one = room.replica(1);
+    private final NodeCluster cluster = new NodeCluster(3);
+    private final NodeCluster.Replica one = cluster.replica(1);
 
     RaftNodeFailureTest() throws IOException {}
 
     @Test
-    void after_a_failed_write_nothing_leaves_any_more() throws IOException {
-        room.elect(1);
+    void node_sends_nothing_after_a_failed_write() throws IOException {
+        cluster.elect(1);
         one.propose("x");
-        room.take();
+        cluster.take();
         one.disk.failingAt(2);
         one.work();
         one.hear();
@@ -44,47 +44,47 @@ class RaftNodeFailureTest {
 
     @Test
     void an_entry_that_cannot_be_applied_stops_the_node() throws IOException {
-        room.elect(1);
-        room.propose(1, 1, 1);
+        cluster.elect(1);
+        cluster.propose(1, 1, 1);
         one.propose(ListMachine.POISON);
         one.propose("after");
-        room.settle();
-        assertThat(one.node.failure()).matches("entry \\d+/6 cannot be applied: tastes bad");
+        cluster.settle();
+        assertThat(one.node.failure()).matches("entry \\d+/6 cannot be applied: poisoned entry");
         assertThat(one.machine.data).containsExactly("x1");
         assertThatStopped();
     }
 
     @Test
-    void a_state_of_which_no_snapshot_can_be_taken_stops_the_node() throws IOException {
+    void failure_to_take_a_snapshot_stops_the_node() throws IOException {
         one.machine.failsSnapshots = true;
         List<Entry> entries =
                 IntStream.rangeClosed(4, 15).mapToObj(i -> entry(1, i, "x" + i)).toList();
         one.receive(new AppendEntries(TWO, ONE, 1, FORMATTED, entries, 15));
         one.work();
         one.hear();
-        assertThat(one.node.failure()).isEqualTo("snapshot 1/10 cannot be taken: no film");
+        assertThat(one.node.failure()).isEqualTo("snapshot 1/10 cannot be taken: snapshot failed");
         assertThat(one.machine.data).hasSize(7).endsWith("x10");
         assertThatStopped();
     }
 
     @Test
     void a_snapshot_that_cannot_be_restored_stops_the_node() throws IOException {
-        room.isolate(3);
-        room.elect(1);
-        room.propose(1, 1, 20);
-        room.replica(3).machine.failsSnapshots = true;
-        room.heal();
-        room.tick(2);
-        assertThat(room.replica(3).node.failure()).matches("snapshot \\d+/20 cannot be restored: no film");
+        cluster.isolate(3);
+        cluster.elect(1);
+        cluster.propose(1, 1, 20);
+        cluster.replica(3).machine.failsSnapshots = true;
+        cluster.heal();
+        cluster.tick(2);
+        assertThat(cluster.replica(3).node.failure()).matches("snapshot \\d+/20 cannot be restored: snapshot failed");
     }
 
     @Test
-    void a_disk_that_fails_at_the_start_says_so_like_any_disk() throws IOException {
-        room.elect(1);
-        room.propose(1, 1, 20);
+    void disk_error_during_startup_is_an_io_exception() throws IOException {
+        cluster.elect(1);
+        cluster.propose(1, 1, 20);
         int failures = 0;
         for (boolean failed = true; failed; ) {
-            Room.Replica two = room.replica(2);
+            NodeCluster.Replica two = cluster.replica(2);
             two.disk = two.disk.afterPowerFailure(MemoryDisk.Outcome.NOTHING).failingAt(++failures);
             try {
                 two.start();
@@ -97,28 +97,28 @@ class RaftNodeFailureTest {
     }
 
     @Test
-    void promises_that_wait_for_the_disk_when_the_node_fails_never_leave() {
+    void promises_waiting_for_the_disk_are_not_sent_after_a_failure() {
         one.receive(new AppendEntries(TWO, ONE, 1, FORMATTED, List.of(entry(1, 4, ListMachine.POISON)), 0));
         one.work();
         one.hear();
         one.receive(new AppendEntries(TWO, ONE, 1, new EntryId(1, 4), List.of(entry(1, 5, "x")), 4));
         assertThat(one.node.failure()).isNotNull();
-        room.take();
+        cluster.take();
         one.work();
         one.hear();
-        assertThat(room.wire).isEmpty();
+        assertThat(cluster.wire).isEmpty();
     }
 
     @Test
-    void what_waits_for_the_next_flush_when_the_node_fails_never_leaves() {
+    void output_waiting_for_a_flush_is_not_sent_after_a_failure() {
         one.node.receive(one.now, new Heartbeat(TWO, ONE, 2, 0, 0, 0));
-        one.hear(new StorageAnswer.Failed("broken"));
-        assertThat(room.wire).isEmpty();
+        one.hear(new StorageResult.Failed("broken"));
+        assertThat(cluster.wire).isEmpty();
         assertThat(one.jobs).isEmpty();
     }
 
     @Test
-    void a_leader_that_was_told_of_entries_which_are_not_here_shows_that_the_disk_is_an_old_one() {
+    void heartbeat_that_commits_beyond_the_log_reveals_a_rolled_back_disk() {
         one.node.receive(one.now, new Heartbeat(TWO, ONE, 2, 99, 0, 0));
         assertThat(one.node.failure())
                 .startsWith(
@@ -126,22 +126,22 @@ class RaftNodeFailureTest {
     }
 
     @Test
-    void a_leader_goes_on_without_a_voter_that_has_committed_what_it_lacks() throws IOException {
-        room.elect(1);
+    void leader_continues_without_a_voter_that_has_committed_entries_it_lacks() throws IOException {
+        cluster.elect(1);
         one.node.receive(one.now, new AppendEntriesResponse(TWO, ONE, one.term(), true, 99, EntryId.ZERO));
         assertThat(one.node.failure()).isNull();
         assertThat(one.node.contradicting().get(TWO))
-                .startsWith("node 2 has committed entry 99, and the log of this node, which leads, ends at 2/4")
+                .startsWith("node 2 has committed entry 99, but the log of this node, the leader, ends at 2/4")
                 .contains("remove node 2 from the cluster");
         one.propose("x");
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.data).as("with node 3").containsExactly("x");
-        assertThat(room.replica(2).machine.data).as("nothing is sent to it").isEmpty();
-        assertThat(room.replica(3).node.contradicting()).isEmpty();
+        assertThat(cluster.replica(2).machine.data).as("nothing is sent to it").isEmpty();
+        assertThat(cluster.replica(3).node.contradicting()).isEmpty();
     }
 
     private void assertThatStopped() throws IOException {
-        room.take();
+        cluster.take();
         long term = one.term();
         int calls = one.disk.calls();
         assertThat(one.propose("y")).isEqualTo(new Refused(Reason.STOPPED, null));
@@ -150,7 +150,7 @@ class RaftNodeFailureTest {
         one.tick(40);
         one.work();
         one.hear();
-        assertThat(room.wire).isEmpty();
+        assertThat(cluster.wire).isEmpty();
         assertThat(one.node.isLeader()).isFalse();
         assertThat(one.term()).isEqualTo(term);
         assertThat(one.disk.calls()).isEqualTo(calls);

@@ -17,25 +17,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fourth replica comes to a cluster of three, with an empty disk; the first leads. */
+/** A fourth node with an empty disk joins a cluster of three, in which node 1 leads. */
 class RaftNodeJoiningTest {
     private static final NodeId FOUR = NodeId.of(4);
     private static final Configuration WITH_LEARNER =
             new Configuration(Configuration.of(1, 2, 3).voters(), List.of(), List.of(FOUR), List.of(), false);
 
-    private final Room room = new Room(3);
-    private final Room.Replica one = room.replica(1);
+    private final NodeCluster cluster = new NodeCluster(3);
+    private final NodeCluster.Replica one = cluster.replica(1);
 
     RaftNodeJoiningTest() throws IOException {
-        room.elect(1);
+        cluster.elect(1);
     }
 
     // ---- the log
 
     @Test
     void a_learner_reads_the_log_from_its_first_entry_and_gets_every_contact() throws IOException {
-        room.propose(1, 1, 2);
-        Room.Replica four = join();
+        cluster.propose(1, 1, 2);
+        NodeCluster.Replica four = join();
         assertThatFourIsUpToDate(four);
         assertThat(four.node.status().firstIndex()).isEqualTo(1);
         assertThat(four.node.entries(1, 8)).isEqualTo(one.node.entries(1, 8));
@@ -44,41 +44,41 @@ class RaftNodeJoiningTest {
 
     @Test
     void a_learner_gets_a_snapshot_with_the_configuration_and_every_contact() throws IOException {
-        room.isolate(4);
-        Room.Replica four = join();
-        room.propose(1, 1, 30);
-        room.heal();
-        // but for the snapshot there is nothing to learn from
-        room.lost = message -> message instanceof AppendEntries append
+        cluster.isolate(4);
+        NodeCluster.Replica four = join();
+        cluster.propose(1, 1, 30);
+        cluster.heal();
+        // Drop all entries, so that the learner can catch up only from the snapshot.
+        cluster.lost = message -> message instanceof AppendEntries append
                 && append.to().equals(FOUR)
                 && !append.entries().isEmpty();
-        room.tick(2);
+        cluster.tick(2);
         assertThat(four.node.applied()).isEqualTo(30);
         assertThat(four.configuration()).isEqualTo(WITH_LEARNER);
-        assertThat(four.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+        assertThat(four.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
         assertThat(four.machine.data).startsWith("x1", "x2");
-        room.heal();
-        room.tick(1);
+        cluster.heal();
+        cluster.tick(1);
         assertThatFourIsUpToDate(four);
     }
 
     @Test
     void a_learner_may_be_sent_a_snapshot_from_before_it_was_added() throws IOException {
-        room.propose(1, 1, 30);
+        cluster.propose(1, 1, 30);
         List<Configuration> sent = new ArrayList<>();
-        room.lost = message -> message instanceof SnapshotChunk chunk
+        cluster.lost = message -> message instanceof SnapshotChunk chunk
                 && !sent.add(chunk.snapshot().configuration());
-        Room.Replica four = join();
+        NodeCluster.Replica four = join();
         assertThat(sent).isNotEmpty().containsOnly(Configuration.of(1, 2, 3));
         assertThatFourIsUpToDate(four);
         assertThat(four.node.status().firstIndex()).isEqualTo(31);
     }
 
     @Test
-    void who_has_not_been_added_yet_waits_in_silence() throws IOException {
-        Room.Replica four = room.join(4, 0);
+    void node_that_has_not_been_added_sends_nothing() throws IOException {
+        NodeCluster.Replica four = cluster.join(4, 0);
         four.tick(100);
-        assertThat(room.wire).isEmpty();
+        assertThat(cluster.wire).isEmpty();
         assertThat(four.jobs).isEmpty();
         assertThat(four.term()).isZero();
         assertThat(four.configuration()).isEqualTo(Configuration.EMPTY);
@@ -86,41 +86,41 @@ class RaftNodeJoiningTest {
     }
 
     @Test
-    void a_learner_that_restarts_knows_everybody_without_being_told() throws IOException {
-        Room.Replica four = join();
-        room.isolate(4);
+    void restarted_learner_recovers_the_membership_from_its_disk() throws IOException {
+        NodeCluster.Replica four = join();
+        cluster.isolate(4);
         four.restartAfterPowerFailure();
         assertThat(four.configuration()).isEqualTo(WITH_LEARNER);
-        assertThat(four.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+        assertThat(four.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
     }
 
-    // ---- a vote
+    // ---- promotion
 
     @Test
     void a_learner_that_becomes_a_voter_counts_and_can_lead() throws IOException {
-        Room.Replica four = join();
+        NodeCluster.Replica four = join();
         four.tick(40);
         assertThat(four.term()).as("a learner does not campaign").isEqualTo(one.term());
         one.change(Transition.AUTO, "v4", AddressBook.EMPTY);
-        room.settle();
-        room.tick(1);
+        cluster.settle();
+        cluster.tick(1);
         assertThat(four.configuration()).isEqualTo(Configuration.of(1, 2, 3, 4));
-        room.isolate(2);
-        room.propose(1, 1, 1);
+        cluster.isolate(2);
+        cluster.propose(1, 1, 1);
         assertThat(one.machine.data).as("three of four").containsExactly("x1");
-        room.elect(4);
-        room.propose(4, 2, 2);
-        room.tick(1);
-        assertThat(room.replica(3).machine.data).containsExactly("x1", "x2");
-        assertThat(four.node.addresses()).as("the contact stays").isEqualTo(Room.contacts(1, 2, 3, 4));
+        cluster.elect(4);
+        cluster.propose(4, 2, 2);
+        cluster.tick(1);
+        assertThat(cluster.replica(3).machine.data).containsExactly("x1", "x2");
+        assertThat(four.node.addresses()).as("the contact stays").isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
     }
 
     @Test
-    void a_second_voter_is_needed_from_when_it_is_added() throws IOException {
-        Room alone = new Room(1);
+    void second_voter_is_required_as_soon_as_it_is_added() throws IOException {
+        NodeCluster alone = new NodeCluster(1);
         alone.elect(1);
         alone.join(2, 0);
-        alone.replica(1).change(Transition.AUTO, "v2", Room.contacts(2));
+        alone.replica(1).change(Transition.AUTO, "v2", NodeCluster.contacts(2));
         alone.settle();
         alone.tick(1);
         assertThat(alone.replica(2).configuration()).isEqualTo(Configuration.of(1, 2));
@@ -132,28 +132,30 @@ class RaftNodeJoiningTest {
         assertThat(alone.replica(1).machine.data).containsExactly("x1");
     }
 
-    // ---- who is who
+    // ---- incarnations
 
     @Test
-    void another_incarnation_of_a_member_is_answered_and_neither_believed_nor_asked() {
+    void other_incarnation_of_a_member_may_only_send_requests_and_receive_responses() {
         one.change(Transition.AUTO, "u2", AddressBook.of(NodeId.of(2), new Contact("room-2", 5)));
-        room.settle();
-        assertThat(talksTo(identity(2, 5))).isEqualTo("asks, is asked, answers, is answered");
-        assertThat(talksTo(identity(2, 6))).isEqualTo("is asked, answers");
-        assertThat(talksTo(identity(2, 0))).isEqualTo("is asked, answers");
+        cluster.settle();
+        assertThat(talksTo(identity(2, 5)))
+                .isEqualTo("sends requests, receives requests, sends responses, receives responses");
+        assertThat(talksTo(identity(2, 6))).isEqualTo("receives requests, sends responses");
+        assertThat(talksTo(identity(2, 0))).isEqualTo("receives requests, sends responses");
     }
 
     @Test
-    void a_contact_of_incarnation_zero_admits_anybody_and_so_does_none() {
+    void any_incarnation_is_accepted_if_the_contact_has_none_or_is_missing() {
         for (Identity other : List.of(identity(2, 0), identity(2, 9), identity(8, 9))) {
-            assertThat(talksTo(other)).isEqualTo("asks, is asked, answers, is answered");
+            assertThat(talksTo(other))
+                    .isEqualTo("sends requests, receives requests, sends responses, receives responses");
         }
     }
 
     @Test
-    void nobody_of_another_cluster_is_talked_to() {
+    void no_messages_are_exchanged_with_another_cluster() {
         for (long id : new long[] {2, 8}) {
-            assertThat(talksTo(new Identity(Room.CLUSTER + 1, NodeId.of(id), 0)))
+            assertThat(talksTo(new Identity(NodeCluster.CLUSTER + 1, NodeId.of(id), 0)))
                     .isEmpty();
         }
     }
@@ -163,62 +165,61 @@ class RaftNodeJoiningTest {
         Message answer = new Message.HeartbeatResponse(NodeId.of(1), NodeId.of(2), 1, 0, 0);
         List<String> ways = new ArrayList<>();
         if (one.node.maySend(other, question)) {
-            ways.add("asks");
+            ways.add("sends requests");
         }
         if (one.node.mayReceive(other, question)) {
-            ways.add("is asked");
+            ways.add("receives requests");
         }
         if (one.node.maySend(other, answer)) {
-            ways.add("answers");
+            ways.add("sends responses");
         }
         if (one.node.mayReceive(other, answer)) {
-            ways.add("is answered");
+            ways.add("receives responses");
         }
         return String.join(", ", ways);
     }
 
     @Test
-    void a_member_that_lost_its_disk_has_no_vote_until_it_is_let_in_anew() throws IOException {
-        room.join(4, 5);
+    void member_that_lost_its_disk_does_not_count_until_it_is_added_again() throws IOException {
+        cluster.join(4, 5);
         one.change(Transition.AUTO, "v4", AddressBook.of(FOUR, new Contact("room-4", 5)));
-        room.settle();
-        room.tick(1);
-        assertThat(room.replica(4).configuration()).isEqualTo(Configuration.of(1, 2, 3, 4));
+        cluster.settle();
+        cluster.tick(1);
+        assertThat(cluster.replica(4).configuration()).isEqualTo(Configuration.of(1, 2, 3, 4));
 
-        Room.Replica wiped = room.join(4, 6);
-        room.isolate(3);
-        room.propose(1, 1, 1);
+        NodeCluster.Replica wiped = cluster.join(4, 6);
+        cluster.isolate(3);
+        cluster.propose(1, 1, 1);
         assertThat(one.machine.data).as("its acknowledgement does not count").isEmpty();
-        room.heal();
-        room.tick(1);
+        cluster.heal();
+        cluster.tick(1);
         assertThat(one.machine.data).containsExactly("x1");
 
         one.change(Transition.AUTO, "r4", AddressBook.EMPTY);
-        room.settle();
+        cluster.settle();
         one.change(Transition.AUTO, "v4", AddressBook.of(FOUR, new Contact("room-4", 6)));
-        room.settle();
-        room.tick(1);
+        cluster.settle();
+        cluster.tick(1);
         assertThat(wiped.configuration()).isEqualTo(Configuration.of(1, 2, 3, 4));
         assertThat(wiped.node.addresses().get(FOUR)).isEqualTo(new Contact("room-4", 6));
         assertThat(wiped.machine.data).containsExactly("x1");
     }
 
     @Test
-    void who_learns_from_a_snapshot_that_another_had_its_id_and_a_vote_does_not_campaign_with_that()
-            throws IOException {
-        room.join(4, 5);
+    void replacement_does_not_campaign_on_a_snapshot_that_lists_its_predecessor() throws IOException {
+        cluster.join(4, 5);
         one.change(Transition.AUTO, "v4", AddressBook.of(FOUR, new Contact("room-4", 5)));
-        room.settle();
-        room.propose(1, 1, 30);
+        cluster.settle();
+        cluster.propose(1, 1, 30);
         one.change(Transition.AUTO, "r4", AddressBook.EMPTY);
-        room.settle();
+        cluster.settle();
 
-        Room.Replica four = room.join(4, 6);
-        room.lost = message ->
+        NodeCluster.Replica four = cluster.join(4, 6);
+        cluster.lost = message ->
                 message instanceof AppendEntries append && append.to().equals(FOUR) && four.node.applied() > 0;
         one.change(Transition.AUTO, "v4", AddressBook.of(FOUR, new Contact("room-4", 6)));
-        room.settle();
-        room.tick(2);
+        cluster.settle();
+        cluster.tick(2);
         assertThat(four.configuration()).isEqualTo(Configuration.of(1, 2, 3, 4));
         assertThat(four.node.addresses().get(FOUR)).isEqualTo(new Contact("room-4", 5));
         four.tick(100);
@@ -226,27 +227,27 @@ class RaftNodeJoiningTest {
         four.restartAfterPowerFailure();
         four.tick(100);
         assertThat(four.node.status().role()).as("nor after a restart").isEqualTo(Role.FOLLOWER);
-        room.heal();
-        room.tick(2);
-        room.elect(4);
+        cluster.heal();
+        cluster.tick(2);
+        cluster.elect(4);
     }
 
     private static Identity identity(long id, long incarnation) {
-        return new Identity(Room.CLUSTER, NodeId.of(id), incarnation);
+        return new Identity(NodeCluster.CLUSTER, NodeId.of(id), incarnation);
     }
 
-    private Room.Replica join() throws IOException {
-        Room.Replica four = room.join(4, 0);
-        one.change(Transition.AUTO, "l4", Room.contacts(4));
-        room.settle();
-        room.tick(1);
+    private NodeCluster.Replica join() throws IOException {
+        NodeCluster.Replica four = cluster.join(4, 0);
+        one.change(Transition.AUTO, "l4", NodeCluster.contacts(4));
+        cluster.settle();
+        cluster.tick(1);
         return four;
     }
 
-    private void assertThatFourIsUpToDate(Room.Replica four) {
+    private void assertThatFourIsUpToDate(NodeCluster.Replica four) {
         assertThat(four.node.applied()).isEqualTo(one.node.applied());
         assertThat(four.machine.data).isEqualTo(one.machine.data);
         assertThat(four.configuration()).isEqualTo(WITH_LEARNER);
-        assertThat(four.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+        assertThat(four.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
     }
 }

@@ -22,19 +22,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes among three members, of whom the first leads; a fourth waits to be let in. */
+/** Membership changes in a cluster of three, in which node 1 leads. A fourth node is waiting to be added. */
 class RaftNodeMembershipTest {
     private static final NodeId THREE = NodeId.of(3);
     private static final NodeId FOUR = NodeId.of(4);
     private static final Configuration FOUR_FOR_THREE = Configuration.of(1, 2, 4);
 
-    private final Room room = new Room(3);
-    private final Room.Replica one = room.replica(1);
-    private final Room.Replica three = room.replica(3);
-    private final Room.Replica four = room.join(4, 0);
+    private final NodeCluster cluster = new NodeCluster(3);
+    private final NodeCluster.Replica one = cluster.replica(1);
+    private final NodeCluster.Replica three = cluster.replica(3);
+    private final NodeCluster.Replica four = cluster.join(4, 0);
 
     RaftNodeMembershipTest() throws IOException {
-        room.elect(1);
+        cluster.elect(1);
     }
 
     // ---- joint changes
@@ -42,37 +42,39 @@ class RaftNodeMembershipTest {
     @ParameterizedTest
     @CsvSource({"AUTO", "JOINT_IMPLICIT"})
     void one_member_replaces_another_in_one_step(Transition transition) {
-        change(transition, "v4 r3", Room.contacts(4));
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        change(transition, "v4 r3", NodeCluster.contacts(4));
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
         assertThat(one.node.entries(5, 7)).extracting(Entry::change).last().isEqualTo(V2.LEAVE_JOINT);
-        room.elect(4);
+        cluster.elect(4);
     }
 
     @Test
     void an_explicit_joint_configuration_lasts_until_it_is_left_and_its_members_keep_their_contacts() {
-        change(Transition.JOINT_EXPLICIT, "v4 r3", Room.contacts(4));
-        room.tick(3);
+        change(Transition.JOINT_EXPLICIT, "v4 r3", NodeCluster.contacts(4));
+        cluster.tick(3);
         Configuration joint = joint("1 2 4", List.of(), false);
-        assertThat(room.replicas.values()).allSatisfy(r -> {
+        assertThat(cluster.replicas.values()).allSatisfy(r -> {
             assertThat(r.configuration()).isEqualTo(joint);
-            assertThat(r.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+            assertThat(r.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
         });
         leave();
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
     }
 
     @Test
     void a_voter_becomes_a_learner_when_the_joint_configuration_is_left_and_not_before() {
         change(Transition.JOINT_EXPLICIT, "l3", AddressBook.EMPTY);
         assertThat(one.configuration()).isEqualTo(joint("1 2", List.of(THREE), false));
-        room.isolate(2);
-        room.propose(1, 1, 1);
-        assertThat(one.machine.data).as("two is one of two").isEmpty();
-        room.heal();
+        cluster.isolate(2);
+        cluster.propose(1, 1, 1);
+        assertThat(one.machine.data)
+                .as("node 1 alone is not a majority of the incoming half")
+                .isEmpty();
+        cluster.heal();
         leave();
         assertThatMembersHave(
                 new Configuration(Configuration.of(1, 2).voters(), List.of(), List.of(THREE), List.of(), false),
-                Room.contacts(1, 2, 3));
+                NodeCluster.contacts(1, 2, 3));
         assertThat(three.machine.data).containsExactly("x1");
         long term = three.term();
         three.tick(100);
@@ -83,78 +85,81 @@ class RaftNodeMembershipTest {
 
     @Test
     void a_joint_configuration_and_its_contacts_are_recovered_from_the_log() throws IOException {
-        change(Transition.JOINT_EXPLICIT, "v4 r3", Room.contacts(4));
-        room.propose(1, 1, 1); // with it goes to the disk that the change is committed
+        change(Transition.JOINT_EXPLICIT, "v4 r3", NodeCluster.contacts(4));
+        cluster.propose(1, 1, 1); // this write also persists the commit index of the change
         losePowerAll();
-        assertThat(room.replicas.values()).allSatisfy(r -> {
+        assertThat(cluster.replicas.values()).allSatisfy(r -> {
             assertThat(r.node.status().firstIndex()).isEqualTo(1);
             assertThat(r.configuration()).isEqualTo(joint("1 2 4", List.of(), false));
-            assertThat(r.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+            assertThat(r.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
         });
-        room.elect(2);
-        room.replica(2).change(Transition.AUTO, "", AddressBook.EMPTY);
-        room.settle();
-        room.tick(1);
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
-        room.propose(2, 2, 2);
+        cluster.elect(2);
+        cluster.replica(2).change(Transition.AUTO, "", AddressBook.EMPTY);
+        cluster.settle();
+        cluster.tick(1);
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
+        cluster.propose(2, 2, 2);
         losePowerAll();
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
     }
 
-    /** The last commit index need not be durable, but that of the change before is wherever the next change is. */
+    /**
+     * The latest commit index need not be durable, but a node that has a change also has the commit of the previous
+     * change.
+     */
     @Test
-    void power_failure_takes_back_one_step_at_most_and_a_leader_brings_it_again() throws IOException {
-        change(Transition.JOINT_EXPLICIT, "v4 r3", Room.contacts(4));
+    void power_failure_undoes_at_most_one_change_and_a_leader_commits_it_again() throws IOException {
+        change(Transition.JOINT_EXPLICIT, "v4 r3", NodeCluster.contacts(4));
         leave();
         losePowerAll();
         for (long id = 1; id <= 2; id++) {
-            assertThat(room.replica(id).configuration()).isIn(joint("1 2 4", List.of(), false), FOUR_FOR_THREE);
+            assertThat(cluster.replica(id).configuration()).isIn(joint("1 2 4", List.of(), false), FOUR_FOR_THREE);
         }
-        room.elect(1);
-        room.tick(1);
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        cluster.elect(1);
+        cluster.tick(1);
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
     }
 
     @Test
     void a_joint_configuration_and_its_contacts_are_recovered_from_a_snapshot() throws IOException {
-        change(Transition.JOINT_EXPLICIT, "v4 r3", Room.contacts(4));
+        change(Transition.JOINT_EXPLICIT, "v4 r3", NodeCluster.contacts(4));
         long entered = one.node.applied();
-        room.propose(1, 1, 30);
+        cluster.propose(1, 1, 30);
         losePowerAll();
-        assertThat(room.replicas.values()).allSatisfy(r -> {
+        assertThat(cluster.replicas.values()).allSatisfy(r -> {
             assertThat(r.node.status().firstIndex()).isGreaterThan(entered);
             assertThat(r.configuration()).isEqualTo(joint("1 2 4", List.of(), false));
-            assertThat(r.node.addresses()).isEqualTo(Room.contacts(1, 2, 3, 4));
+            assertThat(r.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3, 4));
         });
-        room.elect(1);
+        cluster.elect(1);
         leave();
         long left = one.node.applied();
-        room.propose(1, 31, 60);
+        cluster.propose(1, 31, 60);
         losePowerAll();
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
         assertThat(four.node.status().firstIndex()).isGreaterThan(left);
     }
 
     @Test
-    void who_leads_after_a_restart_leaves_the_joint_configuration_that_was_to_be_left() throws IOException {
-        room.lost = message -> message instanceof AppendEntries append
+    void leader_elected_after_a_restart_leaves_an_implicit_joint_configuration() throws IOException {
+        cluster.lost = message -> message instanceof AppendEntries append
                 && append.entries().stream().anyMatch(entry -> V2.LEAVE_JOINT.equals(entry.change()));
-        change(Transition.JOINT_IMPLICIT, "v4 r3", Room.contacts(4));
+        change(Transition.JOINT_IMPLICIT, "v4 r3", NodeCluster.contacts(4));
         losePowerAll();
         assertThat(one.configuration()).isEqualTo(joint("1 2 4", List.of(), true));
-        room.heal();
-        room.elect(2);
-        room.tick(1);
-        assertThatMembersHave(FOUR_FOR_THREE, Room.contacts(1, 2, 4));
+        cluster.heal();
+        cluster.elect(2);
+        cluster.tick(1);
+        assertThatMembersHave(FOUR_FOR_THREE, NodeCluster.contacts(1, 2, 4));
     }
 
     @Test
-    void contacts_outlast_compaction_and_power_failure() throws IOException {
-        room.propose(1, 1, 40);
+    void contacts_survive_compaction_and_power_failure() throws IOException {
+        cluster.propose(1, 1, 40);
         losePowerAll();
         for (long id = 1; id <= 3; id++) {
-            assertThat(room.replica(id).node.status().firstIndex()).isGreaterThan(3);
-            assertThat(room.replica(id).node.addresses()).isEqualTo(Room.contacts(1, 2, 3));
+            assertThat(cluster.replica(id).node.status().firstIndex()).isGreaterThan(3);
+            assertThat(cluster.replica(id).node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3));
         }
     }
 
@@ -165,55 +170,55 @@ class RaftNodeMembershipTest {
         one.node.propose(one.now, Bytes.utf8("before"));
         one.node.propose(one.now, Transition.AUTO, Single.parseAll("r1"), AddressBook.EMPTY);
         one.node.propose(one.now, Bytes.utf8("behind"));
-        one.diskStands = true;
+        one.diskPaused = true;
         one.node.flush();
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.data).isEmpty();
         assertThat(one.node.isLeader()).isTrue();
-        one.diskStands = false;
-        room.settle();
+        one.diskPaused = false;
+        cluster.settle();
         assertThat(one.machine.data).containsExactly("before", "behind");
         assertThat(one.node.applied()).isEqualTo(7);
         assertThat(one.node.isLeader()).isFalse();
         assertThat(one.propose("more")).isEqualTo(new Refused(Reason.NOT_LEADER, null));
-        room.elect(2);
-        room.tick(1);
-        assertThatMembersHave(Configuration.of(2, 3), Room.contacts(2, 3));
+        cluster.elect(2);
+        cluster.tick(1);
+        assertThatMembersHave(Configuration.of(2, 3), NodeCluster.contacts(2, 3));
         assertThat(three.machine.data).containsExactly("before", "behind");
         long term = one.term();
         one.tick(100);
-        assertThat(one.term()).as("it campaigns no more").isEqualTo(term);
+        assertThat(one.term()).as("it no longer campaigns").isEqualTo(term);
     }
 
     @Test
-    void who_is_removed_hears_of_it_and_then_nothing_more() {
+    void removed_member_learns_of_its_removal_and_then_receives_nothing() {
         change(Transition.AUTO, "r3", AddressBook.EMPTY);
         assertThat(three.configuration()).isEqualTo(Configuration.of(1, 2));
-        assertThat(three.node.addresses()).isEqualTo(Room.contacts(1, 2));
-        assertThatMembersHave(Configuration.of(1, 2), Room.contacts(1, 2));
-        room.propose(1, 1, 1);
-        room.tick(1);
+        assertThat(three.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2));
+        assertThatMembersHave(Configuration.of(1, 2), NodeCluster.contacts(1, 2));
+        cluster.propose(1, 1, 1);
+        cluster.tick(1);
         assertThat(three.machine.data).isEmpty();
-        assertThat(room.replica(2).machine.data).containsExactly("x1");
+        assertThat(cluster.replica(2).machine.data).containsExactly("x1");
         long term = three.term();
         three.tick(100);
         assertThat(three.term()).isEqualTo(term);
-        room.isolate(2);
-        room.propose(1, 2, 2);
+        cluster.isolate(2);
+        cluster.propose(1, 2, 2);
         assertThat(one.machine.data).as("one of two is not enough").containsExactly("x1");
     }
 
     @ParameterizedTest
     @CsvSource({"AUTO, r1 r2 r3", "JOINT_EXPLICIT, r1 r2 r3", "JOINT_IMPLICIT, l1 l2 l3", "JOINT_EXPLICIT, r1 r2 l3"})
-    void a_change_that_leaves_no_voter_has_no_effect_and_stops_nobody(Transition transition, String changes)
+    void change_that_leaves_no_voter_has_no_effect_and_stops_no_node(Transition transition, String changes)
             throws IOException {
         change(transition, changes, AddressBook.EMPTY);
         assertThat(one.node.entries(5, 6)).extracting(Entry::change).containsOnlyNulls();
-        room.propose(1, 1, 1);
-        room.tick(1);
-        assertThatMembersHave(Configuration.of(1, 2, 3), Room.contacts(1, 2, 3));
+        cluster.propose(1, 1, 1);
+        cluster.tick(1);
+        assertThatMembersHave(Configuration.of(1, 2, 3), NodeCluster.contacts(1, 2, 3));
         assertThat(three.machine.data).containsExactly("x1");
-        for (Room.Replica replica : room.replicas.values()) {
+        for (NodeCluster.Replica replica : cluster.replicas.values()) {
             replica.restartAfterPowerFailure();
             assertThat(replica.node.failure()).isNull();
         }
@@ -221,51 +226,51 @@ class RaftNodeMembershipTest {
 
     @ParameterizedTest
     @CsvSource({"AUTO, r1", "AUTO, l1", "JOINT_EXPLICIT, r1", "JOINT_IMPLICIT, l1"})
-    void the_last_voter_can_neither_go_nor_learn(Transition transition, String changes) throws IOException {
-        Room alone = new Room(1);
-        Room.Replica last = alone.replica(1);
+    void last_voter_cannot_be_removed_or_demoted(Transition transition, String changes) throws IOException {
+        NodeCluster alone = new NodeCluster(1);
+        NodeCluster.Replica last = alone.replica(1);
         alone.elect(1);
         assertThat(last.change(transition, changes, AddressBook.EMPTY)).isInstanceOf(ProposeResult.Accepted.class);
         alone.settle();
         assertThat(last.node.failure()).isNull();
         assertThat(last.node.isLeader()).isTrue();
         assertThat(last.configuration()).isEqualTo(Configuration.of(1));
-        assertThat(last.node.addresses()).isEqualTo(Room.contacts(1));
+        assertThat(last.node.addresses()).isEqualTo(NodeCluster.contacts(1));
         alone.propose(1, 1, 1);
         assertThat(last.machine.data).containsExactly("x1");
     }
 
-    // ---- one at a time
+    // ---- one change at a time
 
     @Test
-    void a_second_change_while_one_is_pending_is_an_entry_without_effect() {
-        ProposeResult first = one.change(Transition.AUTO, "l4", Room.contacts(4));
-        ProposeResult second = one.change(Transition.AUTO, "r3", Room.contacts(5));
+    void second_change_while_one_is_pending_becomes_a_no_op() {
+        ProposeResult first = one.change(Transition.AUTO, "l4", NodeCluster.contacts(4));
+        ProposeResult second = one.change(Transition.AUTO, "r3", NodeCluster.contacts(5));
         assertThat(List.of(first, second))
                 .containsExactly(
                         new ProposeResult.Accepted(new EntryId(2, 5)), new ProposeResult.Accepted(new EntryId(2, 6)));
-        room.settle();
-        room.tick(1);
+        cluster.settle();
+        cluster.tick(1);
         assertThat(one.node.entries(6, 7)).containsExactly(Entry.normal(2, 6, Bytes.EMPTY));
         assertThatMembersHave(
                 new Configuration(Configuration.of(1, 2, 3).voters(), List.of(), List.of(FOUR), List.of(), false),
-                Room.contacts(1, 2, 3, 4));
+                NodeCluster.contacts(1, 2, 3, 4));
     }
 
-    // ---- what cannot be applied
+    // ---- invalid changes in the log
 
     @Test
-    void contacts_that_cannot_be_read_stop_the_node() {
+    void malformed_contacts_stop_the_node() {
         receive(new V2(Transition.AUTO, Single.parseAll("l4"), Bytes.utf8("?").buffer()));
         assertThat(three.node.failure()).isEqualTo("entry 2/5 cannot be applied: contacts at byte 0 is cut off");
         assertThat(three.machine.data).isEmpty();
         assertThat(three.node.applied()).isEqualTo(4);
         assertThat(three.configuration()).isEqualTo(Configuration.of(1, 2, 3));
-        assertThat(three.node.addresses()).isEqualTo(Room.contacts(1, 2, 3));
+        assertThat(three.node.addresses()).isEqualTo(NodeCluster.contacts(1, 2, 3));
     }
 
     @Test
-    void a_change_that_no_leader_would_let_in_stops_the_node() {
+    void invalid_committed_change_stops_the_node() {
         receive(new V2(Transition.JOINT_EXPLICIT, Single.parseAll("r1 r2 r3"), Bytes.EMPTY.buffer()));
         assertThat(three.node.failure())
                 .startsWith("entry 2/5 cannot be applied: JOINT_EXPLICIT r1 r2 r3 cannot be applied to ")
@@ -274,11 +279,11 @@ class RaftNodeMembershipTest {
         assertThat(three.machine.data).isEmpty();
     }
 
-    /** Lets three get a change that its leader never had, and an entry behind it, both committed. */
+    /** Sends node 3 a change that its leader never had, followed by another entry. Both are committed. */
     private void receive(ConfChange change) {
         Entry entry = new Entry(new EntryId(2, 5), Bytes.EMPTY, change);
         Entry behind = Entry.normal(2, 6, Bytes.utf8("behind"));
-        room.tick(1);
+        cluster.tick(1);
         three.receive(new AppendEntries(one.id, THREE, 2, new EntryId(2, 4), List.of(entry, behind), 6));
         three.work();
         three.hear();
@@ -286,8 +291,8 @@ class RaftNodeMembershipTest {
 
     private void change(Transition transition, String changes, AddressBook contacts) {
         assertThat(one.change(transition, changes, contacts)).isInstanceOf(ProposeResult.Accepted.class);
-        room.settle();
-        room.tick(1);
+        cluster.settle();
+        cluster.tick(1);
     }
 
     private void leave() {
@@ -295,10 +300,10 @@ class RaftNodeMembershipTest {
     }
 
     private void losePowerAll() throws IOException {
-        for (Room.Replica replica : room.replicas.values()) {
+        for (NodeCluster.Replica replica : cluster.replicas.values()) {
             replica.restartAfterPowerFailure();
         }
-        room.take();
+        cluster.take();
     }
 
     private static Configuration joint(String voters, List<NodeId> learnersNext, boolean autoLeave) {
@@ -310,7 +315,7 @@ class RaftNodeMembershipTest {
 
     private void assertThatMembersHave(Configuration configuration, AddressBook addresses) {
         for (NodeId member : configuration.members()) {
-            RaftNode node = room.replica(member.value()).node;
+            RaftNode node = cluster.replica(member.value()).node;
             assertThat(node.status().configuration()).as("of %s", member).isEqualTo(configuration);
             assertThat(node.addresses()).as("of %s", member).isEqualTo(addresses);
         }

@@ -13,72 +13,72 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reads that need no entry, and the handing over of leadership. Of three the first leads. */
+/** Tests reads that bypass the log, and leadership transfer, in a cluster of three in which node 1 leads. */
 class RaftNodeReadTest {
     private static final NodeId TWO = NodeId.of(2);
 
-    private final Room room = new Room(3);
-    private final Room.Replica one = room.replica(1);
-    private final Room.Replica two = room.replica(2);
-    private final Room.Replica three = room.replica(3);
+    private final NodeCluster cluster = new NodeCluster(3);
+    private final NodeCluster.Replica one = cluster.replica(1);
+    private final NodeCluster.Replica two = cluster.replica(2);
+    private final NodeCluster.Replica three = cluster.replica(3);
 
     RaftNodeReadTest() throws IOException {
-        room.elect(1);
-        room.tick(1);
+        cluster.elect(1);
+        cluster.tick(1);
     }
 
     // ---- the leader's reads
 
     @Test
-    void a_leaders_read_waits_until_a_quorum_has_confirmed_that_it_leads() {
+    void leader_read_waits_for_a_quorum_to_confirm_the_leadership() {
         assertThat(one.read(7)).isTrue();
         one.tick(1);
         assertThat(one.machine.readable).isEmpty();
-        List<Heartbeat> asked = room.take(Heartbeat.class);
+        List<Heartbeat> asked = cluster.take(Heartbeat.class);
         two.receive(asked.stream().filter(m -> m.to().equals(TWO)).findFirst().orElseThrow());
-        room.take(HeartbeatResponse.class).forEach(one::receive);
+        cluster.take(HeartbeatResponse.class).forEach(one::receive);
         assertThat(one.machine.readable).containsExactly(7L);
     }
 
     @Test
-    void a_leader_that_nobody_confirms_serves_nothing() {
-        room.isolate(1);
+    void isolated_leader_serves_no_reads() {
+        cluster.isolate(1);
         assertThat(one.read(7)).isTrue();
-        room.settle();
+        cluster.settle();
         one.tick(40);
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.readable).isEmpty();
     }
 
     @Test
-    void a_confirmed_read_waits_until_all_that_was_committed_is_applied() {
-        one.diskStands = true;
+    void confirmed_read_waits_until_the_committed_entries_are_applied() {
+        one.diskPaused = true;
         one.propose("x");
-        room.settle();
+        cluster.settle();
         assertThat(one.node.status().hardState().commit()).isEqualTo(5);
         assertThat(one.node.applied()).isEqualTo(4);
         one.read(7);
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.readable).isEmpty();
-        one.diskStands = false;
-        room.settle();
+        one.diskPaused = false;
+        cluster.settle();
         assertThat(one.machine.data).containsExactly("x");
         assertThat(one.machine.readable).containsExactly(7L);
     }
 
     @Test
-    void reads_are_readable_once_each_in_the_order_in_which_they_were_asked_for() {
+    void each_read_becomes_readable_once_in_request_order() {
         one.read(7);
         one.read(8);
-        room.settle();
+        cluster.settle();
         one.read(6);
-        room.tick(3);
+        cluster.tick(3);
         assertThat(one.machine.readable).containsExactly(7L, 8L, 6L);
     }
 
     @Test
-    void who_is_alone_serves_without_asking() throws IOException {
-        Room alone = new Room(1);
+    void single_node_serves_reads_without_messages() throws IOException {
+        NodeCluster alone = new NodeCluster(1);
         alone.elect(1);
         alone.replica(1).read(7);
         assertThat(alone.replica(1).machine.readable).containsExactly(7L);
@@ -88,45 +88,45 @@ class RaftNodeReadTest {
     // ---- a follower's reads
 
     @Test
-    void a_followers_read_goes_to_the_leader_and_waits_until_the_follower_has_applied_as_far() {
-        two.diskStands = true;
-        room.propose(1, 1, 1);
+    void follower_read_waits_until_the_follower_has_applied_the_read_index() {
+        two.diskPaused = true;
+        cluster.propose(1, 1, 1);
         assertThat(one.machine.data).containsExactly("x1");
         assertThat(two.read(7)).isTrue();
-        assertThat(room.wire).hasOnlyElementsOfType(ReadIndex.class).hasSize(1);
-        room.settle();
+        assertThat(cluster.wire).hasOnlyElementsOfType(ReadIndex.class).hasSize(1);
+        cluster.settle();
         assertThat(two.machine.readable).isEmpty();
         assertThat(one.machine.readable).isEmpty();
-        two.diskStands = false;
-        room.settle();
-        room.tick(1);
+        two.diskPaused = false;
+        cluster.settle();
+        cluster.tick(1);
         assertThat(two.machine.data).containsExactly("x1");
         assertThat(two.machine.readable).containsExactly(7L);
     }
 
     @Test
     void a_read_waits_for_a_snapshot_too() {
-        room.isolate(2);
-        room.propose(1, 1, 30);
-        room.heal();
+        cluster.isolate(2);
+        cluster.propose(1, 1, 30);
+        cluster.heal();
         one.tick(1);
-        room.take().stream().filter(Heartbeat.class::isInstance).forEach(room::deliver);
-        room.take();
+        cluster.take().stream().filter(Heartbeat.class::isInstance).forEach(cluster::deliver);
+        cluster.take();
         two.read(7);
-        room.take(ReadIndex.class).forEach(room::deliver);
-        room.take().stream().filter(Heartbeat.class::isInstance).forEach(room::deliver);
-        room.take(HeartbeatResponse.class).forEach(room::deliver);
-        room.take(ReadIndexResponse.class).forEach(room::deliver);
+        cluster.take(ReadIndex.class).forEach(cluster::deliver);
+        cluster.take().stream().filter(Heartbeat.class::isInstance).forEach(cluster::deliver);
+        cluster.take(HeartbeatResponse.class).forEach(cluster::deliver);
+        cluster.take(ReadIndexResponse.class).forEach(cluster::deliver);
         assertThat(two.machine.readable).isEmpty();
-        room.settle();
-        room.tick(3);
+        cluster.settle();
+        cluster.tick(3);
         assertThat(two.machine.data).hasSize(30);
         assertThat(two.machine.readable).containsExactly(7L);
     }
 
     @Test
-    void who_knows_of_no_leader_refuses_to_read() throws IOException {
-        Room fresh = new Room(3);
+    void node_without_a_leader_rejects_reads() throws IOException {
+        NodeCluster fresh = new NodeCluster(3);
         assertThat(fresh.replica(1).read(7)).isFalse();
         fresh.tick(1);
         assertThat(fresh.wire).isEmpty();
@@ -136,30 +136,30 @@ class RaftNodeReadTest {
     }
 
     @Test
-    void an_answer_to_an_earlier_life_of_the_replica_is_dropped() throws IOException {
+    void read_response_from_before_a_restart_is_dropped() throws IOException {
         two.read(7);
         Message[] answer = new Message[1];
-        room.lost = message -> {
+        cluster.lost = message -> {
             answer[0] = message instanceof ReadIndexResponse ? message : answer[0];
             return message instanceof ReadIndexResponse;
         };
-        room.settle();
-        room.heal();
+        cluster.settle();
+        cluster.heal();
         two.restartAfterPowerFailure();
-        room.tick(1);
+        cluster.tick(1);
         two.receive(answer[0]);
         assertThat(two.machine.readable).isEmpty();
         two.read(7);
-        room.settle();
+        cluster.settle();
         assertThat(two.machine.readable).containsExactly(7L);
     }
 
     // ---- leases
 
     @Test
-    void under_a_lease_a_read_takes_no_message_and_after_it_a_quorum() throws IOException {
-        Room leased = leased();
-        Room.Replica leader = leader(leased);
+    void read_needs_no_message_during_the_lease_and_a_quorum_after_it() throws IOException {
+        NodeCluster leased = leased();
+        NodeCluster.Replica leader = leader(leased);
         for (int passed = 0; passed < 9; passed++) {
             leader.machine.readable.clear();
             leader.read(passed);
@@ -176,12 +176,15 @@ class RaftNodeReadTest {
         assertThat(leader.machine.readable).containsExactly(9L);
     }
 
-    /** A tick of a follower may come just after the heartbeat, and each one of the leader's as late as can be. */
+    /**
+     * The worst case: a follower's tick comes just after the heartbeat, and each of the leader's ticks as late as
+     * possible.
+     */
     @Test
-    void a_lease_has_ended_when_the_one_who_granted_it_may_vote_again() throws IOException {
-        Room leased = leased();
-        Room.Replica old = leader(leased);
-        List<Room.Replica> others =
+    void lease_expires_before_its_grantor_can_vote_again() throws IOException {
+        NodeCluster leased = leased();
+        NodeCluster.Replica old = leader(leased);
+        List<NodeCluster.Replica> others =
                 leased.replicas.values().stream().filter(r -> r != old).toList();
         leased.isolate(old.id.value());
         others.get(0).tick(10);
@@ -199,10 +202,10 @@ class RaftNodeReadTest {
         assertThat(old.machine.readable).isEmpty();
     }
 
-    /** One leads by lease, and all have just answered its heartbeat. */
-    private static Room leased() throws IOException {
-        RaftNodeConfig safe = Room.CONFIG;
-        Room leased = new Room(
+    /** Returns a cluster with lease reads, in which all nodes have just acknowledged the leader's heartbeat. */
+    private static NodeCluster leased() throws IOException {
+        RaftNodeConfig safe = NodeCluster.CONFIG;
+        NodeCluster leased = new NodeCluster(
                 3,
                 new RaftNodeConfig(
                         safe.tickNanos(),
@@ -226,54 +229,54 @@ class RaftNodeReadTest {
         return leased;
     }
 
-    private static Room.Replica leader(Room room) {
-        return room.replicas.values().stream()
+    private static NodeCluster.Replica leader(NodeCluster cluster) {
+        return cluster.replicas.values().stream()
                 .filter(r -> r.node.isLeader())
                 .findFirst()
                 .orElseThrow();
     }
 
-    // ---- handing over
+    // ---- leadership transfer
 
     @Test
-    void a_leader_hands_over_to_whom_it_is_told() {
-        room.propose(1, 1, 1);
+    void leader_transfers_leadership_to_the_requested_node() {
+        cluster.propose(1, 1, 1);
         one.transferLeadership(2);
-        room.settle();
+        cluster.settle();
         assertThat(two.node.isLeader()).isTrue();
         assertThat(one.node.leader()).isEqualTo(TWO);
         assertThat(two.propose("y")).isNotNull();
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.data).containsExactly("x1", "y");
     }
 
     @Test
-    void a_follower_passes_the_wish_for_another_leader_on() {
+    void follower_forwards_a_transfer_request() {
         two.transferLeadership(3);
-        room.settle();
+        cluster.settle();
         assertThat(three.node.isLeader()).isTrue();
     }
 
     // ---- failure
 
     @Test
-    void after_a_failure_nothing_is_served_or_handed_over() {
-        one.diskStands = true;
+    void failed_node_serves_no_reads_and_transfers_no_leadership() {
+        one.diskPaused = true;
         one.propose("x");
-        room.settle();
+        cluster.settle();
         one.read(7);
-        room.settle(); // confirmed, and waits for the disk
+        cluster.settle(); // the read is confirmed, and waits for the disk
         assertThat(one.node.status().hardState().commit()).isEqualTo(5);
         one.node.read(one.now, 8);
-        one.hear(new StorageAnswer.Failed("broken"));
-        one.diskStands = false;
-        room.settle();
-        room.tick(3);
+        one.hear(new StorageResult.Failed("broken"));
+        one.diskPaused = false;
+        cluster.settle();
+        cluster.tick(3);
         assertThat(one.read(9)).isFalse();
         one.transferLeadership(2);
-        room.settle();
+        cluster.settle();
         assertThat(one.machine.readable).isEmpty();
         assertThat(two.node.isLeader()).isFalse();
-        assertThat(room.wire).isEmpty();
+        assertThat(cluster.wire).isEmpty();
     }
 }

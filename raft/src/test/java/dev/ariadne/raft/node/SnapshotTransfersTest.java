@@ -15,7 +15,7 @@ class SnapshotTransfersTest {
     private final SnapshotTransfers transfers = new SnapshotTransfers(2);
 
     @Test
-    void a_transfer_ends_with_the_leadership_that_began_it() { // docs/found.md, seed 1909
+    void transfer_ends_with_the_term_in_which_it_started() {
         transfers.start(3, TO, SNAPSHOT);
         transfers.keepOnly(3);
         assertThat(transfers.find(TO, SNAPSHOT.last())).isNotNull();
@@ -24,7 +24,7 @@ class SnapshotTransfersTest {
     }
 
     @Test
-    void a_chunk_without_an_answer_is_due_again_until_it_is_hopeless() {
+    void unacknowledged_chunk_is_resent_up_to_the_retry_limit() {
         transfers.start(3, TO, SNAPSHOT);
         int repeats = 0;
         while (!SnapshotTransfers.isHopeless(transfers.get(TO))) {
@@ -36,7 +36,7 @@ class SnapshotTransfersTest {
     }
 
     @Test
-    void an_answer_makes_the_next_chunk_a_fresh_one() {
+    void response_resets_the_timer_and_the_retry_count() {
         transfers.start(3, TO, SNAPSHOT);
         transfers.tick();
         transfers.tick();

@@ -12,14 +12,6 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.node.StorageAnswer.ChunkKept;
-import dev.ariadne.raft.node.StorageAnswer.ChunkRead;
-import dev.ariadne.raft.node.StorageAnswer.DiskFull;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotContinues;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotGivenUp;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotReceived;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotSaved;
-import dev.ariadne.raft.node.StorageAnswer.Written;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
 import dev.ariadne.raft.node.StorageJob.KeepChunk;
@@ -27,6 +19,14 @@ import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageJob.SaveSnapshot;
 import dev.ariadne.raft.node.StorageJob.TryAgain;
 import dev.ariadne.raft.node.StorageJob.Write;
+import dev.ariadne.raft.node.StorageResult.ChunkKept;
+import dev.ariadne.raft.node.StorageResult.ChunkRead;
+import dev.ariadne.raft.node.StorageResult.DiskFull;
+import dev.ariadne.raft.node.StorageResult.SnapshotContinues;
+import dev.ariadne.raft.node.StorageResult.SnapshotGivenUp;
+import dev.ariadne.raft.node.StorageResult.SnapshotReceived;
+import dev.ariadne.raft.node.StorageResult.SnapshotSaved;
+import dev.ariadne.raft.node.StorageResult.Written;
 import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
@@ -40,7 +40,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Writes wait for room, in order, and what can make room or needs none does not wait for them. */
+/** On a full disk, writes wait in order. Jobs that free space or need none do not wait for them. */
 class StorageWorkerFullDiskTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -48,7 +48,7 @@ class StorageWorkerFullDiskTest {
 
     private final MemoryDisk disk = new MemoryDisk();
     private final StorageWorker worker;
-    private final List<StorageAnswer> answers = new ArrayList<>();
+    private final List<StorageResult> answers = new ArrayList<>();
 
     StorageWorkerFullDiskTest() throws IOException {
         Bootstrap.format(disk, new Identity(1, ONE, 0), AddressBook.EMPTY);
@@ -74,7 +74,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_write_without_room_is_not_answered_until_there_is_some() throws IOException {
+    void write_on_a_full_disk_completes_only_when_there_is_space() throws IOException {
         fill();
         work(write(4, 5));
         assertThat(answers).containsExactly(new DiskFull());
@@ -104,7 +104,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void without_being_told_to_a_full_disk_is_not_tried_again() {
+    void full_disk_is_retried_only_on_request() {
         fill();
         work(write(4, 5));
         int calls = disk.calls();
@@ -113,7 +113,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void what_needs_no_room_is_done_meanwhile() throws IOException {
+    void jobs_that_need_no_space_run_while_a_write_waits() throws IOException {
         work(new SaveSnapshot(snapshot(3), pieces(1)), write(4, 4), write(5, 5));
         work(write(6, 6));
         work(write(7, 7));
@@ -126,7 +126,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void compaction_waits_for_the_commit_index_that_waits_for_room() {
+    void compaction_does_not_pass_a_commit_index_that_is_not_written_yet() {
         fill();
         work(new Write(new HardState(1, null, 5), entries(4, 5), null, List.of(), ticket()));
         work(new Compact(5));
@@ -137,7 +137,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_snapshot_without_room_is_given_up_and_the_log_goes_on() throws IOException {
+    void snapshot_is_abandoned_on_a_full_disk_and_the_log_continues() throws IOException {
         makeRoom(300);
         work(new SaveSnapshot(snapshot(3), pieces(12)), write(4, 5));
         assertThat(answers).containsExactly(new SnapshotGivenUp(), new Written(write(4, 5), List.of()));
@@ -148,7 +148,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_write_takes_the_room_of_a_snapshot_that_is_not_finished() throws IOException {
+    void write_reclaims_the_space_of_an_unfinished_snapshot() throws IOException {
         work(new SaveSnapshot(snapshot(3), pieces(17)));
         assertThat(answers).containsExactly(new SnapshotContinues());
         fill();
@@ -160,7 +160,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_write_takes_the_room_of_a_snapshot_that_a_newer_one_replaces() throws IOException {
+    void write_reclaims_the_space_of_an_old_snapshot() throws IOException {
         work(new SaveSnapshot(snapshot(2), pieces(3)), new SaveSnapshot(snapshot(3), pieces(3)));
         work(new ReadChunk(TWO, snapshot(2), 0));
         fill();
@@ -171,7 +171,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_write_takes_the_room_of_a_snapshot_that_is_arriving() throws IOException {
+    void write_reclaims_the_space_of_a_partly_received_snapshot() throws IOException {
         Bytes file = snapshotFile(15);
         work(new KeepChunk(chunk(file, 0, 400)));
         fill();
@@ -183,7 +183,7 @@ class StorageWorkerFullDiskTest {
     }
 
     @Test
-    void a_chunk_without_room_is_dropped_with_all_before_it() throws IOException {
+    void chunk_on_a_full_disk_discards_the_partial_file() throws IOException {
         Bytes file = snapshotFile(15);
         work(new KeepChunk(chunk(file, 0, 400)));
         makeRoom(10);
@@ -195,9 +195,9 @@ class StorageWorkerFullDiskTest {
         assertThat(answers).singleElement().isInstanceOf(SnapshotReceived.class);
     }
 
-    /** Whatever part of it found room, the whole of it is done in the end. */
+    /** The installation completes in the end, regardless of the step at which the disk filled up. */
     @Test
-    void an_installation_without_room_is_repeated() throws IOException {
+    void installation_is_repeated_after_a_full_disk() throws IOException {
         for (int room = 0; room < 400; room += 9) {
             StorageWorkerFullDiskTest other = new StorageWorkerFullDiskTest();
             other.install(room);
@@ -249,7 +249,7 @@ class StorageWorkerFullDiskTest {
         Bootstrap.format(other, new Identity(1, TWO, 0), AddressBook.EMPTY);
         StorageWorker worker = new StorageWorker(
                 other, 1, 1 << 20, Recovered.recover(other, OPTIONS).wal(), Buggify.OFF);
-        List<StorageAnswer> answers = new ArrayList<>();
+        List<StorageResult> answers = new ArrayList<>();
         worker.work(
                 List.of(new SaveSnapshot(installed(), pieces(pieces)), new ReadChunk(ONE, installed(), 0)),
                 answers::add);
@@ -261,7 +261,7 @@ class StorageWorkerFullDiskTest {
         return new SnapshotChunk(TWO, ONE, 2, installed(), offset, file.length(), data);
     }
 
-    /** Writes entries, the term being known by now or written with them. */
+    /** Returns a write of entries. The first write also includes the term. */
     private static Write write(long first, long last) {
         boolean isFirst = first == 1;
         return new Write(isFirst ? new HardState(1, null, 3) : null, entries(first, last), null, List.of(), ticket());

@@ -14,14 +14,6 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.node.StorageAnswer.ChunkKept;
-import dev.ariadne.raft.node.StorageAnswer.ChunkMissing;
-import dev.ariadne.raft.node.StorageAnswer.ChunkRead;
-import dev.ariadne.raft.node.StorageAnswer.Failed;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotContinues;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotReceived;
-import dev.ariadne.raft.node.StorageAnswer.SnapshotSaved;
-import dev.ariadne.raft.node.StorageAnswer.Written;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
 import dev.ariadne.raft.node.StorageJob.DropReceived;
@@ -30,6 +22,14 @@ import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageJob.SaveSnapshot;
 import dev.ariadne.raft.node.StorageJob.TryAgain;
 import dev.ariadne.raft.node.StorageJob.Write;
+import dev.ariadne.raft.node.StorageResult.ChunkKept;
+import dev.ariadne.raft.node.StorageResult.ChunkMissing;
+import dev.ariadne.raft.node.StorageResult.ChunkRead;
+import dev.ariadne.raft.node.StorageResult.Failed;
+import dev.ariadne.raft.node.StorageResult.SnapshotContinues;
+import dev.ariadne.raft.node.StorageResult.SnapshotReceived;
+import dev.ariadne.raft.node.StorageResult.SnapshotSaved;
+import dev.ariadne.raft.node.StorageResult.Written;
 import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
@@ -52,7 +52,7 @@ class StorageWorkerTest {
 
     private MemoryDisk disk = new MemoryDisk();
     private StorageWorker worker;
-    private final List<StorageAnswer> answers = new ArrayList<>();
+    private final List<StorageResult> answers = new ArrayList<>();
 
     StorageWorkerTest() throws IOException {
         Bootstrap.format(disk, new Identity(1, ONE, 0), AddressBook.EMPTY);
@@ -70,7 +70,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void every_kind_of_job_is_understood() throws IOException {
+    void every_kind_of_job_is_handled() throws IOException {
         List<Entry> entries = entries(1, 1, 3);
         Bytes file = snapshotFile(snapshot(2, 9), 1);
         List<StorageJob> jobs = List.of(
@@ -96,7 +96,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void neighbouring_writes_are_one_append() throws IOException {
+    void adjacent_writes_become_one_append() throws IOException {
         int calls = disk.calls();
         work(
                 write(new HardState(1, null, 0), entries(1, 1, 2)),
@@ -121,7 +121,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void the_last_hard_state_and_the_last_entries_of_a_group_count() throws IOException {
+    void last_hard_state_and_last_entries_of_a_group_win() throws IOException {
         work(
                 write(new HardState(1, null, 0), entries(1, 1, 5)),
                 write(new HardState(2, TWO, 1), entries(2, 3, 1)),
@@ -131,7 +131,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void a_group_may_reach_back_behind_its_first_entry() throws IOException {
+    void group_may_overwrite_entries_before_its_first_entry() throws IOException {
         work(write(new HardState(1, null, 0), entries(1, 1, 3)));
         work(write(null, entries(1, 4, 2)), write(new HardState(2, TWO, 1), entries(2, 2, 1)));
         assertThat(durable().entries()).extracting(Entry::term).containsExactly(1L, 2L);
@@ -159,7 +159,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void a_received_snapshot_replaces_the_log_and_brings_its_pieces_along() throws IOException {
+    void received_snapshot_replaces_the_log_and_returns_its_pieces() throws IOException {
         work(write(new HardState(1, null, 1), entries(1, 1, 5)));
         Snapshot snapshot = snapshot(2, 9);
         receive(snapshot, snapshotFile(snapshot, 3));
@@ -174,7 +174,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void an_installation_cut_short_by_the_power_leaves_the_old_state_or_the_new() throws IOException {
+    void power_failure_during_an_installation_leaves_the_old_or_the_new_state() throws IOException {
         Snapshot snapshot = snapshot(2, 9);
         Bytes file = snapshotFile(snapshot, 3);
         int outcomes = 0;
@@ -201,7 +201,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void chunks_are_cut_out_of_the_file_as_it_is() throws IOException {
+    void chunks_are_consecutive_slices_of_the_file() throws IOException {
         work(write(new HardState(1, null, 2), entries(1, 1, 2)), new SaveSnapshot(snapshot(1, 2), pieces(10)));
         List<Bytes> chunks = new ArrayList<>();
         long offset = 0;
@@ -222,13 +222,13 @@ class StorageWorkerTest {
     }
 
     @Test
-    void a_file_that_is_gone_is_reported() {
+    void missing_snapshot_file_is_reported() {
         work(new ReadChunk(TWO, snapshot(1, 2), 0));
         assertThat(answers).containsExactly(new ChunkMissing(TWO, snapshot(1, 2)));
     }
 
     @Test
-    void a_chunk_out_of_turn_is_answered_with_where_the_file_ends() throws IOException {
+    void out_of_order_chunk_is_answered_with_the_received_length() throws IOException {
         Snapshot snapshot = snapshot(2, 9);
         Bytes file = snapshotFile(snapshot, 3);
         SnapshotChunk late = chunk(snapshot, file, 60, 30);
@@ -252,7 +252,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void another_file_of_the_same_snapshot_is_begun_anew() throws IOException {
+    void different_file_for_the_same_snapshot_restarts_the_transfer() throws IOException {
         Snapshot snapshot = snapshot(2, 9);
         work(new KeepChunk(chunk(snapshot, snapshotFile(snapshot, 3), 0, 60)));
         Bytes other = snapshotFile(snapshot, 5);
@@ -264,7 +264,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void an_installation_clears_away_what_else_is_being_received() throws IOException {
+    void installation_deletes_other_partial_snapshots() throws IOException {
         Snapshot snapshot = snapshot(2, 9);
         receive(snapshot, snapshotFile(snapshot, 3));
         Bytes newer = snapshotFile(snapshot(2, 12), 3);
@@ -274,7 +274,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void a_damaged_snapshot_stops_the_worker_before_the_damage_is_sent() throws IOException {
+    void corrupt_snapshot_stops_the_worker_before_the_corrupt_bytes_are_sent() throws IOException {
         Snapshot snapshot = snapshot(1, 2);
         work(write(new HardState(1, null, 2), entries(1, 1, 2)), new SaveSnapshot(snapshot, pieces(12)));
         String file = disk.list().get(0);
@@ -301,7 +301,7 @@ class StorageWorkerTest {
         }
     }
 
-    /** This disk, on which that file is as it was. */
+    /** Returns a copy of the disk in which the file has the given contents. */
     private MemoryDisk withSnapshot(String file, byte[] contents) {
         MemoryDisk copy = disk.afterKill();
         copy.plant(file, contents);
@@ -309,7 +309,7 @@ class StorageWorkerTest {
     }
 
     @Test
-    void a_file_is_not_read_behind_its_end_whatever_its_receiver_says() {
+    void offset_beyond_the_end_of_the_file_is_reported_as_a_missing_chunk() {
         work(
                 write(new HardState(1, null, 2), entries(1, 1, 2)),
                 new SaveSnapshot(snapshot(1, 2), pieces(1)),
@@ -318,13 +318,13 @@ class StorageWorkerTest {
     }
 
     @Test
-    void what_was_never_received_cannot_be_installed() {
+    void snapshot_that_was_never_received_cannot_be_installed() {
         Write install = new Write(new HardState(2, null, 9), List.of(), snapshot(2, 9), List.of(), ticket());
         assertThatThrownBy(() -> work(install)).isInstanceOf(VerifyException.class);
     }
 
     @Test
-    void after_a_failure_nothing_is_done_any_more() {
+    void worker_ignores_all_jobs_after_a_failure() {
         disk.failingAt(2);
         work(write(new HardState(1, TWO, 0), List.of()), new ReadChunk(TWO, snapshot(1, 2), 0));
         assertThat(answers).containsExactly(new Failed("storage of memory: input/output error"));
@@ -345,13 +345,13 @@ class StorageWorkerTest {
         return new SnapshotChunk(TWO, ONE, 2, snapshot, offset, file.length(), data);
     }
 
-    /** A file of that snapshot as another replica would have it. */
+    /** Returns the file of a snapshot as another node would have written it. */
     private static Bytes snapshotFile(Snapshot snapshot, int pieces) throws IOException {
         MemoryDisk other = new MemoryDisk();
         Bootstrap.format(other, new Identity(1, TWO, 0), AddressBook.EMPTY);
         StorageWorker worker = new StorageWorker(
                 other, 1, 1 << 20, Recovered.recover(other, OPTIONS).wal(), Buggify.OFF);
-        List<StorageAnswer> answers = new ArrayList<>();
+        List<StorageResult> answers = new ArrayList<>();
         worker.work(List.of(new SaveSnapshot(snapshot, pieces(pieces)), new ReadChunk(ONE, snapshot, 0)), answers::add);
         return ((ChunkRead) answers.get(1)).data();
     }

@@ -28,7 +28,7 @@ class BootstrapTest {
     private static final AddressBook FIRST = AddressBook.of(TWO, WEST).with(ONE, EAST);
 
     @Test
-    void the_log_begins_with_a_committed_entry_for_each_of_the_first_members() throws IOException {
+    void log_starts_with_a_committed_entry_for_each_initial_member() throws IOException {
         Identity identity = new Identity(77, ONE, 11);
         assertThat(formatted(identity, FIRST))
                 .isEqualTo(new Image(
@@ -40,7 +40,7 @@ class BootstrapTest {
     }
 
     @Test
-    void the_first_members_begin_alike() throws IOException {
+    void initial_members_start_with_identical_logs() throws IOException {
         Image one = formatted(new Identity(77, ONE, 11), FIRST);
         Image two = formatted(new Identity(77, TWO, 3), FIRST);
         assertThat(one.entries()).isEqualTo(two.entries());
@@ -48,14 +48,14 @@ class BootstrapTest {
     }
 
     @Test
-    void who_is_to_join_begins_with_nothing() throws IOException {
+    void joining_node_starts_with_an_empty_log() throws IOException {
         Identity identity = new Identity(77, TWO, 5);
         assertThat(formatted(identity, AddressBook.EMPTY))
                 .isEqualTo(new Image(identity, HardState.INITIAL, Snapshot.NOTHING, EntryId.ZERO, List.of()));
     }
 
     @Test
-    void a_new_cluster_goes_on_where_a_snapshot_ended() throws IOException {
+    void restored_cluster_starts_at_the_end_of_the_snapshot() throws IOException {
         MemoryDisk disk = new MemoryDisk();
         Identity identity = new Identity(78, ONE, 11);
         Snapshot snapshot = new Snapshot(new EntryId(3, 10), Configuration.of(1, 2), FIRST);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damage to every byte of a small disk: recovery refuses, or it cuts the very last frame where zeros in it cannot be told from what
- * was never written. Nothing else is lost and nothing changes.
+ * Corrupts every byte of a small disk. Recovery must reject the disk, or truncate only the last frame if zeros in it
+ * are indistinguishable from unwritten data. Nothing else may be lost or changed.
  */
 class CorruptionTest {
     private static final WalOptions OPTIONS = new WalOptions(450);
@@ -29,7 +29,7 @@ class CorruptionTest {
     private String lastSegment;
     private Image whole;
 
-    /** Without the last frame. */
+    /** The image without the last frame. */
     private Image cut;
 
     @BeforeEach
@@ -51,7 +51,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_changed_bit_is_noticed() throws IOException {
+    void flipped_bit_is_detected() throws IOException {
         int cuts = 0;
         for (String file : disk.list()) {
             byte[] contents = disk.contents(file);
@@ -68,9 +68,9 @@ class CorruptionTest {
         assertThat(cuts).as("a last byte that became zero").isLessThanOrEqualTo(1);
     }
 
-    /** As a real disk leaves it that makes room ahead, when the process is killed. */
+    /** A real disk leaves preallocated zeros at the end of the log if the process is killed. */
     @Test
-    void a_changed_bit_is_noticed_before_zeros_too() throws IOException {
+    void flipped_bit_is_detected_before_preallocated_zeros() throws IOException {
         byte[] contents = Arrays.copyOf(disk.contents(lastSegment), disk.contents(lastSegment).length + 2_000);
         disk.plant(lastSegment, contents);
         assertThat(Recovered.inspect(disk)).isEqualTo(whole);
@@ -87,7 +87,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_frame_of_which_any_sectors_are_missing_is_cut_before_zeros_too() throws IOException {
+    void frame_with_missing_sectors_is_truncated_before_preallocated_zeros() throws IOException {
         Wal wal = Recovered.recover(disk, new WalOptions(1 << 20)).wal();
         int start = disk.contents(lastSegment).length;
         wal.append(null, entries(4, 9, 9, 1_500));
@@ -114,7 +114,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_zeroed_or_repeated_sector_is_noticed() throws IOException {
+    void zeroed_or_duplicated_bytes_are_detected() throws IOException {
         for (String file : disk.list()) {
             byte[] contents = disk.contents(file);
             for (int i = 0; i + 16 <= contents.length; i++) {
@@ -134,17 +134,17 @@ class CorruptionTest {
     }
 
     @Test
-    void a_file_cut_short_is_noticed() throws IOException {
+    void truncated_file_is_detected() throws IOException {
         for (String file : disk.list()) {
             byte[] contents = disk.contents(file);
             for (int i = 0; i < contents.length; i++) {
                 disk.plant(file, Arrays.copyOf(contents, i));
                 if (file.equals(lastSegment)) {
-                    // at the end of a frame, nothing tells that there was another
+                    // Truncation at a frame boundary leaves no sign that another frame followed.
                     assertThat(whole.entries())
                             .containsAll(Recovered.inspect(disk).entries());
                 } else {
-                    // between two frames only the file after it tells
+                    // Truncation at a frame boundary is revealed only by the next file.
                     assertThatThrownBy(() -> Recovered.inspect(disk))
                             .as("size %s", i)
                             .isInstanceOf(CorruptException.class);
@@ -155,7 +155,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_file_that_goes_on_behind_its_end_is_noticed() throws IOException {
+    void trailing_zeros_are_rejected_except_in_the_last_segment() throws IOException {
         for (String file : disk.list()) {
             byte[] contents = disk.contents(file);
             disk.plant(file, Arrays.copyOf(contents, contents.length + 100));
@@ -169,7 +169,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_lost_file_is_noticed_where_the_others_do_not_cover_it() throws IOException {
+    void missing_file_is_detected_unless_other_files_cover_it() throws IOException {
         for (String file : List.of(FileNames.segment(1), FileNames.snapshot(new EntryId(1, 2)))) {
             byte[] contents = disk.contents(file);
             disk.lose(file);
@@ -183,7 +183,7 @@ class CorruptionTest {
     }
 
     @Test
-    void swapped_segments_are_noticed() {
+    void swapped_segments_are_detected() {
         byte[] one = disk.contents(FileNames.segment(1));
         disk.plant(FileNames.segment(1), disk.contents(FileNames.segment(2)));
         disk.plant(FileNames.segment(2), one);
@@ -191,7 +191,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_segment_under_a_wrong_name_is_refused() throws IOException {
+    void segment_with_a_wrong_name_is_rejected() throws IOException {
         MemoryDisk renamed = StorageScript.formatted();
         renamed.rename(FileNames.segment(1), FileNames.segment(2));
         assertThatThrownBy(() -> Recovered.inspect(renamed))
@@ -199,7 +199,7 @@ class CorruptionTest {
     }
 
     @Test
-    void a_frame_in_the_wrong_place_is_none() throws IOException {
+    void frame_at_the_wrong_offset_is_invalid() throws IOException {
         byte[] contents = disk.contents(lastSegment);
         int header = ByteBuffer.wrap(contents).getInt(0) + FrameFormat.HEADER_BYTES;
         int frame = ByteBuffer.wrap(contents).getInt(header) + FrameFormat.HEADER_BYTES;
@@ -209,9 +209,9 @@ class CorruptionTest {
         assertThat(refusedOrCut(lastSegment, "a repeated frame")).isTrue();
     }
 
-    /** Or a vote would be forgotten, and nothing else would look wrong. */
+    /** Otherwise a vote would be lost without any other sign of corruption. */
     @Test
-    void a_frame_in_the_place_of_the_next_is_refused() throws IOException {
+    void frame_that_overwrites_the_next_frame_is_rejected() throws IOException {
         MemoryDisk votes = StorageScript.formatted();
         Wal wal = Recovered.recover(votes, WalOptions.DEFAULT).wal();
         wal.append(new HardState(5, NodeId.of(1), 1), entries(5, 1, 1, 10));
@@ -227,7 +227,7 @@ class CorruptionTest {
     }
 
     @Test
-    void frames_of_another_replica_are_refused() throws IOException {
+    void frames_of_another_node_are_rejected() throws IOException {
         byte[] ours = disk.contents(lastSegment);
         MemoryDisk other = new MemoryDisk();
         Bootstrap.format(other, new Identity(IDENTITY.clusterId(), IDENTITY.nodeId(), 6), AddressBook.EMPTY);
@@ -244,7 +244,7 @@ class CorruptionTest {
     }
 
     @Test
-    void the_segments_of_another_replica_are_refused() throws IOException {
+    void segments_of_another_node_are_rejected() throws IOException {
         MemoryDisk other = new MemoryDisk();
         Bootstrap.format(other, new Identity(IDENTITY.clusterId(), IDENTITY.nodeId(), 6), AddressBook.EMPTY);
         Wal wal = Recovered.recover(other, OPTIONS).wal();
@@ -260,7 +260,7 @@ class CorruptionTest {
     }
 
     @Test
-    void messages_name_the_file_and_the_place() {
+    void messages_name_the_file_and_the_offset() {
         String file = FileNames.segment(1);
         byte[] damaged = disk.contents(file);
         damaged[damaged.length - 1] ^= 1;
@@ -270,7 +270,7 @@ class CorruptionTest {
                         "wal-0000000000000001: the frame at byte \\d+ is damaged, and this is not the last segment");
     }
 
-    /** Whether recovery refuses the damage; if not, it must have cut the last frame. */
+    /** Returns true if recovery rejects the disk or is unaffected. Otherwise it must have truncated the last frame. */
     private boolean refusedOrCut(String file, String where) throws IOException {
         try {
             Image image = Recovered.inspect(disk);

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A script of disk operations cut short at every call, in every way the call may turn out. */
+/** Interrupts a script of disk operations at every call, with every possible outcome of that call. */
 class CrashTest {
     private static final int RANDOM_OUTCOMES = 6;
 
-    /** A disk after a script was cut short, and the ledgers it may match: before the step in which it happened, and after. */
+    /** A disk after an interrupted script, with the states that it may match: before and after the interrupted step. */
     private record Cut(String where, MemoryDisk disk, List<Ledger> allowed, boolean isComplete) {}
 
     @Test
-    void the_whole_script_is_found_again() throws IOException {
+    void complete_script_is_recovered() throws IOException {
         Cut cut = runUntilFault(StorageScript.formatted());
         assertThat(cut.isComplete).isTrue();
         assertThat(cut.disk.list()).hasSize(3);
@@ -33,12 +33,12 @@ class CrashTest {
     }
 
     @Test
-    void power_failure_at_any_call_loses_nothing_promised() throws IOException {
+    void power_failure_at_any_call_loses_no_acknowledged_data() throws IOException {
         assertThat(losePowerAtEachCall(Integer.MAX_VALUE)).isGreaterThan(100);
     }
 
     @Test
-    void power_failure_between_short_transfers_loses_nothing_promised() throws IOException {
+    void power_failure_between_short_transfers_loses_no_acknowledged_data() throws IOException {
         assertThat(losePowerAtEachCall(200)).isGreaterThan(150);
     }
 
@@ -81,9 +81,12 @@ class CrashTest {
         }
     }
 
-    /** What a node reports after a failed call and a restart must outlast a power failure, though syncs lied. */
+    /**
+     * The state that a node recovers after a failed call must survive a power failure, even though later syncs reported
+     * success.
+     */
     @Test
-    void an_error_at_any_call_kills_the_log_and_costs_nothing_promised() throws IOException {
+    void error_at_any_call_fails_the_log_and_loses_no_acknowledged_data() throws IOException {
         for (int n = 1; ; n++) {
             Cut cut = runUntilFault(StorageScript.formatted().failingAt(n));
             if (cut.isComplete) {
@@ -192,7 +195,7 @@ class CrashTest {
         return image;
     }
 
-    /** The image without what is in the snapshot anyway. */
+    /** Returns the image without the entries that the snapshot covers. */
     private static Image promises(Image image) {
         List<Entry> entries = image.entries().stream()
                 .filter(entry -> entry.index() > image.snapshot().index())
@@ -205,13 +208,13 @@ class CrashTest {
                 entries);
     }
 
-    /** The disk after the power failed in the m-th call of its recovery, or null if there is no such call. */
+    /** Returns the disk after a power failure in the m-th call of its recovery, or null if there is no such call. */
     private static MemoryDisk cutRecovery(MemoryDisk disk, int m) {
         MemoryDisk copy = disk.afterKill().losingPowerAt(m);
         return succeeds(() -> Recovered.recover(copy, StorageScript.OPTIONS)) ? null : copy;
     }
 
-    /** A recovered log is one to go on with, through a roll and another power failure. */
+    /** Checks that a recovered log accepts appends and survives a segment roll and another power failure. */
     private static void goOn(String where, MemoryDisk disk, Image image) throws IOException {
         MemoryDisk copy = disk.afterKill();
         Wal wal = Recovered.recover(copy, StorageScript.OPTIONS).wal();
@@ -224,7 +227,7 @@ class CrashTest {
         List<Entry> expected = new ArrayList<>(image.entries());
         expected.addAll(entries);
         assertThat(Recovered.inspect(copy.afterPowerFailure(Outcome.NOTHING)).entries())
-                .as("went on after %s", where)
+                .as("continued after %s", where)
                 .isEqualTo(expected);
     }
 }

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A directory has one owner, whatever else this process does with it. */
+/** A directory stays locked, regardless of other attempts by the same process to open it. */
 class DirectoryLockTest {
     @TempDir
     private Path temporary;
 
     @Test
-    void who_is_refused_in_this_process_takes_no_lock_away() throws Exception {
+    void failed_second_open_does_not_release_the_lock() throws Exception {
         Path directory = temporary.resolve("disk");
         try (FileDisk owner = FileDisk.open(directory)) {
             assertThatThrownBy(() -> FileDisk.open(directory)).hasMessageContaining("in use by this process");
@@ -30,7 +30,7 @@ class DirectoryLockTest {
     }
 
     @Test
-    void another_name_is_no_other_directory() throws IOException {
+    void symbolic_link_does_not_bypass_the_lock() throws IOException {
         Path directory = temporary.resolve("disk");
         Path link = temporary.resolve("link");
         try (FileDisk owner = FileDisk.open(directory)) {
@@ -41,7 +41,7 @@ class DirectoryLockTest {
         FileDisk.open(link).close();
     }
 
-    /** Whether another process may have it. */
+    /** Whether another process can open the directory. */
     private static boolean opensElsewhere(Path directory) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -54,7 +54,7 @@ class DirectoryLockTest {
         return process.exitValue() == 0;
     }
 
-    /** Opens a directory and ends. */
+    /** Opens a directory and exits. */
     static final class Opener {
         /** @param args the directory */
         public static void main(String[] args) throws IOException {

@@ -9,9 +9,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Disk} does while the power is on. To be run against each, by extending it. */
+/**
+ * The behaviour of every {@link Disk} in the absence of power failures. Extend this class to test an implementation.
+ */
 public abstract class DiskContract {
-    /** An empty disk, the same one each time within a test. */
+    /** Returns an initially empty disk. All calls within one test must return the same disk. */
     protected abstract Disk disk();
 
     @Test
@@ -30,7 +32,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void a_name_is_created_once() throws IOException {
+    void creating_an_existing_file_fails() throws IOException {
         write("a", "text");
         assertThatThrownBy(() -> disk().create("a")).isInstanceOf(IOException.class);
         assertThat(read("a")).isEqualTo("text");
@@ -45,7 +47,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void what_was_written_is_read_by_the_same_and_by_another_handle() throws IOException {
+    void written_data_is_readable_through_the_same_and_another_handle() throws IOException {
         try (DiskFile file = disk().create("a")) {
             ByteBuffer text = bytes("hello world");
             WholeTransfer.write(file, 0, text);
@@ -58,9 +60,9 @@ public abstract class DiskContract {
         }
     }
 
-    /** How far it gets is the disk's affair, but it gets somewhere and says where. */
+    /** A transfer may be short, but it must make progress and report its length. */
     @Test
-    void a_transfer_moves_the_buffer_by_as_many_bytes_as_it_says() throws IOException {
+    void transfer_advances_the_buffer_by_the_returned_count() throws IOException {
         try (DiskFile file = disk().create("a")) {
             ByteBuffer text = bytes("hello world");
             int written = file.write(0, text);
@@ -75,7 +77,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void a_write_takes_what_remains_in_the_buffer_and_a_read_fills_what_remains() throws IOException {
+    void write_and_read_use_only_the_remaining_part_of_the_buffer() throws IOException {
         try (DiskFile file = disk().create("a")) {
             WholeTransfer.write(file, 0, bytes("xxhello").position(2));
             ByteBuffer into = bytes("..........").position(3).limit(7);
@@ -85,7 +87,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void a_direct_and_a_read_only_buffer_serve_too() throws IOException {
+    void direct_and_read_only_buffers_are_supported() throws IOException {
         try (DiskFile file = disk().create("a")) {
             WholeTransfer.write(file, 0, bytes("hello").asReadOnlyBuffer());
             ByteBuffer into = ByteBuffer.allocateDirect(5);
@@ -105,7 +107,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void a_write_behind_the_end_leaves_zeros_between() throws IOException {
+    void write_beyond_the_end_fills_the_gap_with_zeros() throws IOException {
         try (DiskFile file = disk().create("a")) {
             WholeTransfer.write(file, 2, bytes("x"));
             assertThat(file.size()).isEqualTo(3);
@@ -123,7 +125,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void what_was_truncated_does_not_come_back() throws IOException {
+    void truncated_data_does_not_reappear() throws IOException {
         try (DiskFile file = disk().create("a")) {
             WholeTransfer.write(file, 0, bytes("hello"));
             file.truncate(2);
@@ -135,7 +137,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void a_renamed_file_takes_the_place_of_another() throws IOException {
+    void rename_replaces_an_existing_file() throws IOException {
         write("a", "new");
         write("b", "old");
         disk().rename("a", "b");
@@ -155,7 +157,7 @@ public abstract class DiskContract {
     }
 
     @Test
-    void the_list_is_the_callers_own() throws IOException {
+    void list_returns_a_copy() throws IOException {
         disk().create("a").close();
         var before = disk().list();
         disk().create("b").close();

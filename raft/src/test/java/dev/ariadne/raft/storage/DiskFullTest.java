@@ -22,11 +22,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A disk that fills up, at every byte of every append: what was begun is undone, and goes through once there is room. */
+/**
+ * Fills the disk at many points within every append. The partial write must be undone, and the append must succeed once
+ * there is space.
+ */
 class DiskFullTest {
     private static final int STEP = 13;
 
-    /** An append, and what the disk must say after it. */
+    /** An append, and the expected state after it. */
     private record Append(HardState state, List<Entry> entries, Ledger after) {}
 
     private final List<Append> script = new ArrayList<>();
@@ -48,7 +51,7 @@ class DiskFullTest {
     }
 
     @Test
-    void an_append_without_room_changes_nothing_and_succeeds_once_there_is_some() throws IOException {
+    void append_on_a_full_disk_changes_nothing_and_succeeds_once_there_is_space() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
         Ledger before = Ledger.EMPTY;
@@ -56,7 +59,9 @@ class DiskFullTest {
         for (Append append : script) {
             long used = disk.used();
             for (int more = 0; isFull(disk.withRoomFor(used + more), append(wal, append)); more += STEP) {
-                assertThat(disk.used() - used).as("but for an empty segment").isIn(0L, 85L);
+                assertThat(disk.used() - used)
+                        .as("nothing, or an empty segment")
+                        .isIn(0L, 85L);
                 assertThatAllOutcomesMatch(disk, before);
                 refused++;
             }
@@ -77,7 +82,7 @@ class DiskFullTest {
         assertThat(cuts).isGreaterThan(100);
     }
 
-    /** Loses power at each call of an append for which there is no room; returns how many there were. */
+    /** Fails the power at each call of an append on a full disk, and returns the number of calls. */
     private int losePower(int at, int more) throws IOException {
         for (int n = 1; ; n++) {
             MemoryDisk disk = StorageScript.formatted();
@@ -91,7 +96,7 @@ class DiskFullTest {
                 append(wal, script.get(at)).run();
                 return 0;
             } catch (DiskFullException e) {
-                return disk.calls() - calls; // without getting as far as the n-th call
+                return disk.calls() - calls; // the append ended before the n-th call
             } catch (IOException e) {
                 Ledger before = at == 0 ? Ledger.EMPTY : script.get(at - 1).after;
                 assertThatAllOutcomesMatchEither(disk, before, script.get(at).after);
@@ -99,9 +104,9 @@ class DiskFullTest {
         }
     }
 
-    /** The leader may have other entries to send by the time there is room. */
+    /** By the time that there is space, the leader may send different entries. */
     @Test
-    void what_was_undone_does_not_mix_with_what_follows() throws IOException {
+    void undone_write_does_not_mix_with_the_next_write() throws IOException {
         for (int more = 0; more < 2500; more += 100) {
             for (int seed = 0; seed < 40; seed++) {
                 MemoryDisk disk = StorageScript.formatted();
@@ -120,7 +125,7 @@ class DiskFullTest {
     }
 
     @Test
-    void a_log_without_room_for_a_new_segment_is_reset_once_there_is_some() throws IOException {
+    void reset_on_a_full_disk_succeeds_once_there_is_space() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
         wal.append(new HardState(1, null, 2), entries(1, 1, 3, 10));
@@ -134,7 +139,7 @@ class DiskFullTest {
     }
 
     @Test
-    void a_snapshot_without_room_leaves_no_trace() throws IOException {
+    void snapshot_on_a_full_disk_leaves_no_file() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         long used = disk.used();
         int refused = 0;
@@ -161,7 +166,7 @@ class DiskFullTest {
     }
 
     @Test
-    void a_recovery_without_room_says_so_and_can_be_repeated() throws IOException {
+    void recovery_on_a_full_disk_throws_and_can_be_repeated() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
         for (Append append : script) {
@@ -180,12 +185,14 @@ class DiskFullTest {
         assertThat(Recovered.inspect(disk)).isEqualTo(image);
     }
 
-    /** The port says that no sync throws it; but if what fails is a sync, there is no trying again. */
+    /**
+     * A sync never throws DiskFullException. If the sync that undoes an append fails, the append must not be retried.
+     */
     @Test
-    void a_failed_sync_kills_the_log_even_while_an_append_is_undone() throws IOException {
+    void failed_sync_fails_the_log_even_while_undoing_an_append() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
-        disk.withRoomFor(disk.used() + 20).failingAt(3); // some is written, then truncated, then synced
+        disk.withRoomFor(disk.used() + 20).failingAt(3); // a partial write, a truncation, then the sync
         assertThatThrownBy(() -> wal.append(null, entries(1, 1, 3, 100))).hasMessage("input/output error");
         disk.withRoomFor(10_000);
         assertThatThrownBy(() -> wal.append(null, entries(1, 1, 3, 100)))

@@ -82,7 +82,7 @@ class FileDiskTest extends DiskContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", ".lock", "a/b", "../a", "/a", "a\0"})
-    void a_name_that_leads_elsewhere_is_refused(String name) {
+    void name_outside_the_flat_directory_is_rejected(String name) {
         assertThatThrownBy(() -> disk.create(name)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> disk.open(name)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> disk.delete(name)).isInstanceOf(IllegalArgumentException.class);
@@ -103,14 +103,14 @@ class FileDiskTest extends DiskContract {
                 .hasMessage("cannot open " + directory.resolve("a") + ": there is no such file");
         disk.create("a").close();
         assertThatThrownBy(() -> disk.create("a"))
-                .hasMessage("cannot create " + directory.resolve("a") + ": there is one already");
+                .hasMessage("cannot create " + directory.resolve("a") + ": it already exists");
         assertThatThrownBy(() -> FileDisk.open(parent.resolve("x/y")))
                 .hasMessage("cannot open directory " + parent.resolve("x/y")
-                        + ": there is no such file, since there is no directory " + parent.resolve("x"));
+                        + ": there is no such file, because there is no directory " + parent.resolve("x"));
     }
 
     @Test
-    void a_log_has_room_ahead_that_nobody_sees_and_gives_it_back() throws IOException {
+    void preallocated_space_of_a_log_is_invisible_and_is_released() throws IOException {
         Path path = parent.resolve("disk/log");
         try (DiskFile log = disk.create("log")) {
             for (int i = 0; i < 100; i++) {
@@ -125,7 +125,9 @@ class FileDiskTest extends DiskContract {
             assertThat(into.limit()).isEqualTo(10);
             assertThat(log.read(300, into)).isZero();
             disk.create("next").close();
-            assertThat(Files.size(path)).as("before another file is there").isEqualTo(300);
+            assertThat(Files.size(path))
+                    .as("truncated before another file is created")
+                    .isEqualTo(300);
             log.write(300, ByteBuffer.wrap(new byte[] {4}));
             assertThat(Files.size(path)).isGreaterThan(FileDisk.ROOM_BYTES);
             log.truncate(200);
@@ -144,7 +146,7 @@ class FileDiskTest extends DiskContract {
     @Test
     void a_small_append_to_a_log_costs_little_more_than_a_page() throws IOException {
         Path io = Path.of("/proc/self/io");
-        assumeTrue(Files.isReadable(io), "this system does not say");
+        assumeTrue(Files.isReadable(io), "this system does not report I/O statistics");
         try (DiskFile log = disk.create("log")) {
             for (int i = 0; i < 3; i++) {
                 log.write(200L * i, ByteBuffer.allocate(200));
@@ -167,7 +169,7 @@ class FileDiskTest extends DiskContract {
     }
 
     @Test
-    void a_file_that_is_synced_once_gets_no_room() throws IOException {
+    void file_that_is_synced_once_is_not_preallocated() throws IOException {
         try (DiskFile file = disk.create("snapshot")) {
             for (int i = 0; i < 100; i++) {
                 file.write(i, ByteBuffer.wrap(new byte[] {1}));
@@ -188,13 +190,13 @@ class FileDiskTest extends DiskContract {
             file.sync();
             assertThat(disk.syncs()).isEqualTo(4);
             assertThat(Files.size(parent.resolve("disk/snapshot")))
-                    .as("without room")
+                    .as("without preallocation")
                     .isEqualTo(4 << 20);
         }
     }
 
     @Test
-    void a_log_is_synced_when_it_says_so_and_not_in_between() throws IOException {
+    void log_is_synced_only_on_request() throws IOException {
         ByteBuffer batch = ByteBuffer.allocate(600 << 10);
         try (DiskFile file = disk.create("log")) {
             for (int i = 0; i < 10; i++) {
@@ -206,7 +208,7 @@ class FileDiskTest extends DiskContract {
     }
 
     @Test
-    void what_a_killed_process_has_appended_is_found_before_the_room() throws Exception {
+    void log_of_a_killed_process_is_recovered_despite_preallocated_zeros() throws Exception {
         Process writer = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -228,7 +230,7 @@ class FileDiskTest extends DiskContract {
         try (FileDisk killed = FileDisk.open(parent.resolve("killed"))) {
             Recovered recovered = Recovered.recover(killed, WalOptions.DEFAULT);
             assertThat(recovered.image().last().index()).isGreaterThanOrEqualTo(acknowledged);
-            assertThat(Files.size(log)).as("without it").isLessThan(withRoom);
+            assertThat(Files.size(log)).as("without preallocation").isLessThan(withRoom);
             long next = recovered.wal().last().index() + 1;
             recovered.wal().append(null, entries(1, next, next, 10));
             recovered.wal().close();
@@ -236,7 +238,7 @@ class FileDiskTest extends DiskContract {
         }
     }
 
-    /** Appends to a log until it is killed, and says what is durable. */
+    /** Appends to a log until it is killed, and prints each durable index. */
     static final class Appender {
         public static void main(String[] arguments) throws IOException {
             FileDisk disk = FileDisk.open(Path.of(arguments[0]));

@@ -20,11 +20,12 @@ class FileErrorsTest {
     void a_missing_directory_is_named() {
         Path file = directory.resolve("none/node");
         assertThat(FileErrors.line(new NoSuchFileException(file.toString())))
-                .isEqualTo(file + ": there is no such file, since there is no directory " + directory.resolve("none"));
+                .isEqualTo(
+                        file + ": there is no such file, because there is no directory " + directory.resolve("none"));
     }
 
     @Test
-    void who_may_not_is_told_whose_file_it_is() throws IOException {
+    void permission_error_names_the_owner_of_the_file() throws IOException {
         Path file = Files.createFile(directory.resolve("log"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         assertThat(FileErrors.line(new AccessDeniedException(file.toString())))
@@ -33,14 +34,14 @@ class FileErrorsTest {
     }
 
     @Test
-    void who_may_not_create_a_file_is_told_of_its_directory() {
+    void permission_error_on_creation_names_the_directory() {
         assertThat(FileErrors.reason(
                         new AccessDeniedException(directory.resolve("new").toString())))
                 .contains("may not use " + directory + ", which");
     }
 
     @Test
-    void what_the_system_says_is_passed_on() {
+    void message_of_the_operating_system_is_passed_on() {
         assertThat(FileErrors.line(new FileSystemException("/a", null, "Read-only file system")))
                 .isEqualTo("/a: Read-only file system");
         assertThat(FileErrors.line(new IOException("one line"))).isEqualTo("one line");

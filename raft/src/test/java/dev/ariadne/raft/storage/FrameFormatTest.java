@@ -20,7 +20,7 @@ class FrameFormatTest {
     }
 
     @Test
-    void a_frame_is_known_in_its_place_and_nowhere_else() {
+    void frame_is_valid_only_at_its_offset() {
         assertThat(format.length(frame, 0, OFFSET)).isEqualTo(Long.BYTES);
         assertThat(format.isIntact(frame, 0, Long.BYTES, OFFSET)).isTrue();
         assertThat(format.length(frame, 0, 0)).isEqualTo(-1);
@@ -28,7 +28,7 @@ class FrameFormatTest {
     }
 
     @Test
-    void a_frame_of_one_file_is_none_of_another() {
+    void frame_is_invalid_in_another_file() {
         FrameFormat other = new FrameFormat(7, 2);
         assertThat(other.length(frame, 0, OFFSET)).isEqualTo(-1);
         assertThat(other.isIntact(frame, 0, Long.BYTES, OFFSET)).isFalse();

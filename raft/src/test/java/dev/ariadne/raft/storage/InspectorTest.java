@@ -18,7 +18,7 @@ class InspectorTest {
     private final Inspector inspector = new Inspector();
 
     @Test
-    void looking_again_after_each_step_finds_what_a_fresh_look_finds() throws IOException {
+    void repeated_inspection_matches_a_fresh_one_after_each_step() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         for (StorageScript.Step step : new StorageScript(disk).steps()) {
             step.action().run();
@@ -27,7 +27,7 @@ class InspectorTest {
     }
 
     @Test
-    void so_it_does_after_power_failures_and_recoveries() throws IOException {
+    void repeated_inspection_matches_a_fresh_one_after_power_failures_and_recoveries() throws IOException {
         int looks = 0;
         for (int n = 1; n < 200; n += 3) {
             Inspector again = new Inspector();
@@ -51,7 +51,7 @@ class InspectorTest {
     }
 
     @Test
-    void damage_to_what_it_has_seen_is_found() throws IOException {
+    void corruption_of_data_that_was_already_inspected_is_detected() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, StorageScript.OPTIONS).wal();
         wal.append(new HardState(1, NodeId.of(1), 0), entries(1, 1, 9, 300)); // all in the first segment

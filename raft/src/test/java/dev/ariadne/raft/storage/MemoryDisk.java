@@ -13,14 +13,15 @@ import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * A disk in memory that knows what would be left of it. When the power fails, each sector of a file, and its length, takes a
- * prefix of its changes since the last sync, and the directory a prefix of its own. What a failed sync did not write stays in doubt
- * for ever. It may be told to transfer a few bytes at a time, and to have little room.
+ * An in-memory disk that models power failures. After a power failure, each sector and the length of each file keep a
+ * prefix of their changes since the last sync, and the directory keeps a prefix of its changes. Data covered by a
+ * failed sync is never made durable by a later sync. The disk can also be set to make short transfers and to have
+ * limited space.
  */
 public final class MemoryDisk implements Disk {
     static final int SECTOR_BYTES = 512;
 
-    /** How many of {@code n} pending changes survive a power failure. */
+    /** Chooses how many of {@code n} pending changes survive a power failure. */
     public interface Outcome extends IntUnaryOperator {
         Outcome NOTHING = n -> 0;
         Outcome EVERYTHING = n -> n;
@@ -67,7 +68,7 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Null for {@code from}: a creation; for {@code to}: a deletion. */
+    /** A rename. A null {@code from} means a creation, and a null {@code to} a deletion. */
     private record DirectoryChange(String from, String to, Inode inode, boolean inDoubt) {
         void applyTo(Map<String, Inode> names) {
             if (from != null) {
@@ -92,24 +93,24 @@ public final class MemoryDisk implements Disk {
     private int reads;
     private int badRead = -1;
 
-    /** The file of the lost write, and whether there was another write to it since. */
+    /** The file of the lost write, and whether it has been written again since. */
     private Inode lostIn;
 
     private boolean lostIsFollowed;
 
-    /** From now on reads and writes stop after so many bytes. */
+    /** Limits each read and write to the given number of bytes from now on. */
     public MemoryDisk transferringAtMost(int bytes) {
         transferMax = bytes;
         return this;
     }
 
-    /** From now on all files together can have so many bytes, if they do not have more already. */
+    /** Limits the total size of all files from now on. Data beyond the limit that already exists is kept. */
     public MemoryDisk withRoomFor(long bytes) {
         room = bytes;
         return this;
     }
 
-    /** The {@code n}-th read, counting the next as 1, brings a changed byte; the file stays as it is. */
+    /** Corrupts one byte returned by the {@code n}-th read, counting the next as 1. The file is unchanged. */
     public MemoryDisk misreadingAt(int n) {
         badRead = reads + n;
         return this;
@@ -119,7 +120,7 @@ public final class MemoryDisk implements Disk {
         return badRead >= 0 && reads >= badRead;
     }
 
-    /** The {@code n}-th write, counting the next as 1, will never reach the disk, whatever syncs say. */
+    /** Makes the {@code n}-th write, counting the next as 1, never reach the disk even though syncs succeed. */
     public MemoryDisk losingWrite(int n) {
         lostWrite = writes + n;
         return this;
@@ -129,13 +130,13 @@ public final class MemoryDisk implements Disk {
         return lostIn != null;
     }
 
-    /** Whether a write was lost that is the last one so far to a segment of the log. */
+    /** Whether the lost write is the most recent write to a log segment. */
     boolean hasLostTail() {
         return !lostIsFollowed
                 && visible.entrySet().stream().anyMatch(e -> e.getKey().startsWith("wal-") && e.getValue() == lostIn);
     }
 
-    /** How many bytes all files together have. */
+    /** Returns the total size of all files. */
     public long used() {
         return visible.values().stream()
                 .mapToLong(inode -> inode.visible.length)
@@ -146,7 +147,7 @@ public final class MemoryDisk implements Disk {
         return Math.max(0, room - used());
     }
 
-    /** How many calls this disk has had. */
+    /** Returns the number of calls so far. */
     public int calls() {
         return calls;
     }
@@ -158,14 +159,14 @@ public final class MemoryDisk implements Disk {
         return this;
     }
 
-    /** Makes the power fail during the {@code n}-th call: it has its effect, but nothing is known of it. */
+    /** Fails the power during the {@code n}-th call. The call takes effect, but throws instead of returning. */
     public MemoryDisk losingPowerAt(int n) {
         faultAt = calls + n;
         fault = Fault.POWER;
         return this;
     }
 
-    /** What is left when the power fails now. */
+    /** Returns the disk that remains if the power fails now. */
     public MemoryDisk afterPowerFailure(Outcome outcome) {
         Map<String, Inode> names = new TreeMap<>(durable);
         pending.subList(0, outcome.applyAsInt(pending.size())).forEach(change -> change.applyTo(names));
@@ -180,7 +181,7 @@ public final class MemoryDisk implements Disk {
         return survivor;
     }
 
-    /** The same disk, page cache and all, for the process that comes after this one. */
+    /** Returns a copy of the disk, including its page cache, as the next process sees it after a kill. */
     public MemoryDisk afterKill() {
         IdentityHashMap<Inode, Inode> copies = new IdentityHashMap<>();
         MemoryDisk copy = new MemoryDisk();
@@ -205,7 +206,7 @@ public final class MemoryDisk implements Disk {
         return visible.get(name).visible.clone();
     }
 
-    /** Puts a durable file with these contents there: damage. */
+    /** Creates or replaces a durable file directly, to simulate corruption. */
     public void plant(String name, byte[] contents) {
         Inode inode = new Inode();
         inode.visible = contents.clone();
@@ -291,7 +292,7 @@ public final class MemoryDisk implements Disk {
         });
     }
 
-    /** A call that has its effect even if the power fails during it. */
+    /** Runs a call that takes effect even if the power fails during it. */
     private void step(Runnable effect) throws IOException {
         if (isDue(Fault.POWER)) {
             effect.run();
@@ -299,7 +300,7 @@ public final class MemoryDisk implements Disk {
         stepAndThen(effect);
     }
 
-    /** A call that counts only once it has returned. */
+    /** Runs a call that takes effect only if it returns normally. */
     private void stepAndThen(Runnable effect) throws IOException {
         calls++;
         if (fault == Fault.POWER && calls >= faultAt) {

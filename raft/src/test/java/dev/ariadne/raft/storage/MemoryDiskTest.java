@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** The fault model itself: a disk that loses too little would let everything pass. */
+/** Tests the fault model itself, because a disk that loses too little would let every other test pass. */
 class MemoryDiskTest extends DiskContract {
     private final MemoryDisk disk = new MemoryDisk();
 
@@ -20,7 +20,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void a_file_is_lost_without_a_sync_of_the_directory_and_empty_without_its_own() throws IOException {
+    void name_needs_a_directory_sync_and_contents_need_a_file_sync() throws IOException {
         DiskFile file = disk.create("a");
         file.write(0, ByteBuffer.wrap(new byte[] {1}));
         file.sync();
@@ -33,13 +33,13 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void sectors_of_one_write_survive_apart() throws IOException {
+    void sectors_of_one_write_survive_independently() throws IOException {
         DiskFile file = disk.create("a");
         disk.syncDirectory();
         byte[] ones = new byte[2 * MemoryDisk.SECTOR_BYTES];
         Arrays.fill(ones, (byte) 1);
         file.write(0, ByteBuffer.wrap(ones));
-        // asked for the directory, the length, then sector by sector
+        // The outcome is consulted for the directory, then the length, then each sector.
         int[] asked = new int[1];
         byte[] left = disk.afterPowerFailure(n -> ++asked[0] == 3 ? 0 : n).contents("a");
         assertThat(left).hasSize(ones.length);
@@ -47,7 +47,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void what_a_failed_sync_did_not_write_is_visible_but_never_durable() throws IOException {
+    void data_of_a_failed_sync_is_visible_but_never_durable() throws IOException {
         DiskFile file = disk.create("a");
         disk.syncDirectory();
         file.write(0, ByteBuffer.wrap(new byte[] {1}));

@@ -13,14 +13,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes that went elsewhere, and writes that went nowhere though the disk said they were done: recovery finds what was there, or
- * refuses. Only the last write before the end may be missed, being one that may not have been synced for all that can be told.
+ * Tests misdirected writes, and writes that were lost although the disk acknowledged them. Recovery must find the
+ * original state or reject the disk. Only the loss of the very last write may go unnoticed, because that is
+ * indistinguishable from a write that was never synced.
  */
 class MisplacedBytesTest {
     private static final int SECTOR = MemoryDisk.SECTOR_BYTES;
 
     @Test
-    void a_sector_in_the_place_of_another_is_noticed() throws IOException {
+    void misdirected_sector_is_detected() throws IOException {
         int unchanged = 0;
         int refused = 0;
         for (MemoryDisk disk : stagesOfTheScript()) {
@@ -38,12 +39,12 @@ class MisplacedBytesTest {
         }
         assertThat(refused).isGreaterThan(500);
         assertThat(unchanged)
-                .as("what was written where it is anyway, or is needed no more")
+                .as("sectors written to their own position, or to obsolete files")
                 .isPositive();
     }
 
     @Test
-    void a_lost_write_is_noticed_unless_it_was_the_last() throws IOException {
+    void lost_write_is_detected_unless_it_was_the_last() throws IOException {
         int lost = 0;
         int refused = 0;
         int tornTails = 0;
@@ -60,7 +61,7 @@ class MisplacedBytesTest {
                 Ledger promised = script.steps().get(i).promised();
                 if (!isDone) {
                     refused++;
-                    break; // a received snapshot was found damaged before it was installed
+                    break; // a received snapshot was found to be corrupt before installation
                 }
                 if (lostIn == i) {
                     Ledger before =
@@ -82,7 +83,7 @@ class MisplacedBytesTest {
     }
 
     @Test
-    void a_read_that_brings_something_else_is_refused_and_does_no_lasting_harm() throws IOException {
+    void corrupt_read_is_rejected_and_does_no_lasting_harm() throws IOException {
         int refused = 0;
         for (MemoryDisk disk : stagesOfTheScript()) {
             Image whole = Recovered.inspect(disk);
@@ -107,7 +108,10 @@ class MisplacedBytesTest {
         assertThat(refused).isGreaterThan(50);
     }
 
-    /** The disk after some of the steps, so that each kind of file is there, and each kind of record is the last. */
+    /**
+     * Returns the disk after selected steps, so that each kind of file exists and each kind of record is the last at
+     * some point.
+     */
     private static List<MemoryDisk> stagesOfTheScript() throws IOException {
         List<MemoryDisk> stages = new ArrayList<>();
         MemoryDisk disk = StorageScript.formatted();

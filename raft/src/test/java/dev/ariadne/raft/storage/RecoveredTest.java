@@ -26,13 +26,13 @@ class RecoveredTest {
     private final MemoryDisk disk = StorageScript.formatted();
 
     @Test
-    void a_formatted_disk_is_a_replica_that_knows_nothing_but_its_cluster() throws IOException {
+    void formatted_disk_contains_only_the_identity() throws IOException {
         assertThat(Recovered.recover(disk, OPTIONS).image())
                 .isEqualTo(new Image(IDENTITY, HardState.INITIAL, Snapshot.NOTHING, EntryId.ZERO, List.of()));
     }
 
     @Test
-    void a_disk_that_is_not_formatted_is_refused() {
+    void unformatted_disk_is_rejected() {
         MemoryDisk empty = new MemoryDisk();
         String message = "memory is not formatted; a new replica is formatted once before its first start";
         assertThatThrownBy(() -> Recovered.recover(empty, OPTIONS)).hasMessage(message);
@@ -41,7 +41,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_disk_is_formatted_once() {
+    void only_an_empty_disk_can_be_formatted() {
         assertThatThrownBy(() -> Bootstrap.format(disk, IDENTITY, AddressBook.EMPTY))
                 .hasMessage("memory cannot be formatted: it already holds wal-0000000000000001");
         MemoryDisk other = new MemoryDisk();
@@ -61,7 +61,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_snapshot_within_the_log_leaves_what_is_behind_it_and_what_is_before() throws IOException {
+    void snapshot_within_the_log_keeps_the_whole_log() throws IOException {
         log(new HardState(1, NodeId.of(1), 2), 1, 5);
         snapshot(new EntryId(1, 3));
         Image image = recovered();
@@ -92,7 +92,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_snapshot_that_contradicts_a_committed_entry_is_refused() throws IOException {
+    void snapshot_that_contradicts_a_committed_entry_is_rejected() throws IOException {
         log(new HardState(5, NodeId.of(1), 4), 1, 5);
         snapshot(new EntryId(4, 4));
         assertThatThrownBy(this::recovered)
@@ -102,7 +102,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_log_that_begins_behind_the_newest_snapshot_is_refused() throws IOException {
+    void log_that_starts_after_the_newest_snapshot_is_rejected() throws IOException {
         Wal wal = log(new HardState(1, null, 5), 1, 5);
         wal.append(null, entries(1, 6, 6, 2000));
         wal.append(null, entries(1, 7, 7, 10));
@@ -117,7 +117,7 @@ class RecoveredTest {
     }
 
     @Test
-    void entries_of_an_older_term_that_overwrote_what_a_deleted_segment_held_are_recovered() throws IOException {
+    void entries_of_an_older_term_that_overwrote_a_deleted_segment_are_recovered() throws IOException {
         Wal wal = log(new HardState(3, null, 2), 1, 2);
         wal.append(null, entries(3, 3, 4, 2000));
         List<Entry> overwriting = new ArrayList<>(entries(2, 3, 3, 10));
@@ -131,7 +131,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_segment_that_came_back_from_before_a_gap_is_left_out_and_deleted() throws IOException {
+    void resurrected_segment_before_a_gap_is_ignored_and_deleted() throws IOException {
         Wal wal = log(new HardState(1, null, 5), 1, 5);
         for (int i = 6; i <= 9; i++) {
             wal.append(new HardState(1, null, i - 1), entries(1, i, i, 2000));
@@ -147,14 +147,14 @@ class RecoveredTest {
     }
 
     @Test
-    void snapshots_without_a_log_are_refused() throws IOException {
+    void snapshots_without_a_log_are_rejected() throws IOException {
         snapshot(new EntryId(1, 3));
         disk.lose(FileNames.segment(1));
         assertThatThrownBy(this::recovered).hasMessage("memory: holds snapshots, but the log is missing");
     }
 
     @Test
-    void a_damaged_newest_snapshot_is_refused_although_there_is_an_older_one() throws IOException {
+    void corrupt_newest_snapshot_is_rejected_even_if_an_older_one_exists() throws IOException {
         log(new HardState(1, null, 5), 1, 5);
         snapshot(new EntryId(1, 3));
         snapshot(new EntryId(1, 4));
@@ -166,7 +166,7 @@ class RecoveredTest {
     }
 
     @Test
-    void recovery_tidies_up() throws IOException {
+    void recovery_deletes_incomplete_files_and_old_snapshots() throws IOException {
         for (int i = 1; i <= 3; i++) {
             log(new HardState(1, null, i), i, i);
             snapshot(new EntryId(1, i));
@@ -182,7 +182,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_torn_end_is_gone_for_good_and_the_log_goes_on_in_its_place() throws IOException {
+    void torn_tail_is_removed_permanently_and_the_log_continues_in_its_place() throws IOException {
         log(new HardState(1, null, 0), 1, 2);
         byte[] two = disk.contents(FileNames.segment(1));
         log(null, 3, 3);
@@ -197,7 +197,7 @@ class RecoveredTest {
     }
 
     @Test
-    void a_replica_lives_on_a_real_disk_too(@TempDir Path parent) throws IOException {
+    void recovery_works_on_a_real_disk(@TempDir Path parent) throws IOException {
         Image written;
         try (FileDisk files = FileDisk.open(parent.resolve("node-2"))) {
             Bootstrap.format(files, IDENTITY, AddressBook.EMPTY);
@@ -220,7 +220,7 @@ class RecoveredTest {
     }
 
     @Test
-    void the_configuration_is_that_of_the_snapshot() throws IOException {
+    void configuration_comes_from_the_snapshot() throws IOException {
         log(new HardState(1, null, 5), 1, 5);
         SnapshotWriter.create(disk, IDENTITY.clusterId(), new Snapshot(new EntryId(1, 5), Configuration.of(1, 2)))
                 .commit();
@@ -237,7 +237,7 @@ class RecoveredTest {
         return image;
     }
 
-    /** A log of term 1 with these entries behind what is there. */
+    /** Appends entries of term 1 to the existing log. */
     private Wal log(HardState state, long start, long end) throws IOException {
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
         wal.append(state, entries(1, start, end, 10));

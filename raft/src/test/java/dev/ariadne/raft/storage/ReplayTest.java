@@ -16,7 +16,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Frames with right checksums that no log writes: what a bug in it, or another version of it, might leave. */
+/** Frames with correct checksums that the log never writes, but that a bug or another version could leave behind. */
 class ReplayTest {
     private static final HardState STATE = new HardState(3, NodeId.of(1), 1);
 
@@ -29,43 +29,43 @@ class ReplayTest {
     }
 
     @Test
-    void an_entry_that_leaves_a_gap_is_refused() {
+    void entry_that_leaves_a_gap_is_rejected() {
         addFrame(STATE, entry(3, 4));
         refuses(1, "puts entry 3/4 into a log that ends at 3/2");
     }
 
     @Test
-    void an_entry_of_a_lower_term_is_refused() {
+    void entry_of_a_lower_term_is_rejected() {
         addFrame(STATE, entry(2, 3));
         refuses(1, "puts entry 2/3 into a log that ends at 3/2");
     }
 
     @Test
-    void a_hard_state_that_falls_back_is_refused() {
+    void decreasing_term_is_rejected() {
         addFrame(new HardState(2, NodeId.of(1), 1));
         refuses(1, "after " + STATE);
     }
 
     @Test
-    void a_vote_that_changes_within_its_term_is_refused() {
+    void vote_that_changes_within_its_term_is_rejected() {
         addFrame(new HardState(3, NodeId.of(2), 1));
         refuses(1, "after " + STATE);
     }
 
     @Test
-    void a_commit_index_that_falls_back_is_refused() {
+    void decreasing_commit_index_is_rejected() {
         addFrame(new HardState(3, NodeId.of(1), 0));
         refuses(1, "after " + STATE);
     }
 
     @Test
-    void a_commit_index_ahead_of_the_log_is_refused() {
+    void commit_index_beyond_the_log_is_rejected() {
         addFrame(new HardState(3, NodeId.of(1), 3));
         refuses(1, "commits entry 3 of a log that ends at 3/2");
     }
 
     @Test
-    void a_payload_that_makes_no_sense_is_refused() {
+    void malformed_payload_is_rejected() {
         ByteWriter out = new ByteWriter();
         FrameFormat.begin(out);
         out.int32(7);
@@ -74,25 +74,25 @@ class ReplayTest {
     }
 
     @Test
-    void a_segment_that_does_not_go_on_where_the_one_before_ended_is_refused() {
+    void segment_that_does_not_continue_the_previous_one_is_rejected() {
         addSegment(new SegmentHeader(IDENTITY, false, new EntryId(1, 1), STATE));
         refuses(2, "goes on after entry 1/1, the segment before it ends at 3/2");
     }
 
     @Test
-    void a_segment_whose_hard_state_falls_back_is_refused() {
+    void segment_whose_hard_state_regresses_is_rejected() {
         addSegment(new SegmentHeader(IDENTITY, false, new EntryId(3, 2), HardState.INITIAL));
         refuses(2, "after " + STATE);
     }
 
     @Test
-    void a_reset_below_the_commit_index_is_refused() {
+    void reset_below_the_commit_index_is_rejected() {
         addSegment(new SegmentHeader(IDENTITY, true, EntryId.ZERO, STATE));
         refuses(2, "commits entry 1 of a log that ends at 0/0");
     }
 
     @Test
-    void a_segment_of_another_version_is_refused() {
+    void segment_of_another_version_is_rejected() {
         ByteWriter header = new SegmentHeader(IDENTITY, false, new EntryId(3, 2), STATE).toFrame(2);
         header.setInt32(FrameFormat.HEADER_BYTES + Integer.BYTES, 0x414c0002);
         SegmentHeader.headerFormat(2).seal(header, 0, 0);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real file system that fills up: 256 KiB in memory, where this may be mounted. */
+/** Fills a real file system: a tmpfs of 256 KiB. Skipped if the test may not mount one. */
 class SmallFileSystemTest {
     @TempDir
     Path parent;
@@ -31,7 +31,7 @@ class SmallFileSystemTest {
     void mount() throws Exception {
         small = Files.createDirectory(parent.resolve("small"));
         mounted = run("mount", "-t", "tmpfs", "-o", "size=256k", "none", small.toString());
-        assumeTrue(mounted, "only who may mount a file system can fill it");
+        assumeTrue(mounted, "this test needs permission to mount a file system");
     }
 
     @AfterEach
@@ -53,7 +53,7 @@ class SmallFileSystemTest {
     }
 
     @Test
-    void the_log_fills_it_loses_nothing_and_goes_on_once_there_is_room() throws IOException {
+    void log_loses_nothing_on_a_full_file_system_and_continues_when_space_is_freed() throws IOException {
         Path ballast = small.resolve(".ballast");
         Files.write(ballast, new byte[100 << 10]);
         List<Entry> written = new ArrayList<>();

@@ -26,7 +26,7 @@ class SnapshotFileTest {
     private final MemoryDisk disk = new MemoryDisk();
 
     @Test
-    void pieces_come_back_as_they_were_appended() throws IOException {
+    void pieces_are_read_back_as_appended() throws IOException {
         write(disk, META);
         MemoryDisk left = disk.afterPowerFailure(Outcome.NOTHING);
         try (SnapshotFile file = SnapshotFile.open(left, CLUSTER, META.last())) {
@@ -38,7 +38,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_stream_is_what_the_file_would_hold() throws IOException {
+    void stream_produces_the_bytes_of_the_file() throws IOException {
         MemoryDisk disk = new MemoryDisk();
         write(disk, META);
         ByteArrayOutputStream streamed = new ByteArrayOutputStream();
@@ -57,7 +57,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_file_does_not_count_before_commit() throws IOException {
+    void file_keeps_its_temporary_name_until_commit() throws IOException {
         SnapshotWriter writer = SnapshotWriter.create(disk, CLUSTER, META);
         writer.append(bytes(10));
         assertThat(disk.list()).containsExactly(NAME + ".tmp");
@@ -66,7 +66,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_file_of_another_cluster_or_under_a_wrong_name_is_refused() throws IOException {
+    void file_of_another_cluster_or_with_a_wrong_name_is_rejected() throws IOException {
         write(disk, META);
         assertThatThrownBy(() -> SnapshotFile.open(disk, 78, META.last()))
                 .hasMessage(NAME + ": belongs to cluster 77, not 78");
@@ -78,7 +78,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void damage_is_found_by_whoever_reads_over_it() throws IOException {
+    void corruption_is_detected_by_every_kind_of_read() throws IOException {
         write(disk, META);
         byte[] contents = disk.contents(NAME);
         contents[contents.length - 100] ^= 4;
@@ -92,7 +92,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_file_without_its_trailer_is_damaged() throws IOException {
+    void file_without_its_trailer_is_corrupt() throws IOException {
         write(disk, META);
         byte[] contents = disk.contents(NAME);
         disk.plant(NAME, Arrays.copyOf(contents, contents.length - 29));
@@ -103,7 +103,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void the_two_newest_by_number_are_kept() throws IOException {
+    void purge_keeps_the_two_snapshots_with_the_highest_indexes() throws IOException {
         for (long index : new long[] {0x9, 0xa, 0x100, 0xff}) {
             write(disk, new Snapshot(new EntryId(1, index), META.configuration()));
         }
@@ -114,7 +114,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_file_travels_in_chunks() throws IOException {
+    void file_is_transferred_in_chunks() throws IOException {
         write(disk, META);
         MemoryDisk follower = new MemoryDisk();
         SnapshotFile source = SnapshotFile.open(disk, CLUSTER, META.last());
@@ -132,7 +132,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void chunks_are_taken_in_order_only() throws IOException {
+    void chunks_are_accepted_only_in_order() throws IOException {
         SnapshotReceiver receiver = SnapshotReceiver.create(disk, CLUSTER, META, 100);
         receiver.write(0, bytes(60));
         assertThatThrownBy(() -> receiver.write(0, bytes(60))).isInstanceOf(IllegalArgumentException.class);
@@ -144,7 +144,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void any_byte_that_changed_on_the_way_is_found_and_the_file_removed() throws IOException {
+    void any_byte_corrupted_in_transit_is_detected_and_the_file_deleted() throws IOException {
         Bytes file = StorageScript.snapshotFile(META);
         for (int i = 0; i < file.length(); i++) {
             byte[] damaged = file.toByteArray();
@@ -160,7 +160,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void a_file_that_is_not_what_was_announced_is_refused() throws IOException {
+    void file_that_differs_from_its_announcement_is_rejected() throws IOException {
         Bytes file = StorageScript.snapshotFile(META);
         assertRefused(new Snapshot(new EntryId(3, 11), META.configuration()), file);
         assertRefused(new Snapshot(META.last(), Configuration.of(1, 2)), file);

@@ -20,14 +20,15 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Directories and snapshot files that are almost valid; many with checksums that are right, as whoever has the disk can make them.
- * What is accepted must be recovered, and be found again the same.
+ * Fuzzes recovery with nearly valid directories and snapshot files. Many have correct checksums, which anyone with
+ * access to the disk can compute. A directory that passes inspection must be recovered, and must give the same result
+ * again.
  */
 class StorageFuzzTest {
     private static final EntryId LAST = new EntryId(4, 30);
 
     @Test
-    void directories_are_recovered_or_refused() throws Exception {
+    void directories_are_recovered_or_rejected() throws Exception {
         List<Map<String, byte[]>> valid = directories();
         new Fuzz("directories", IOException.class, 1 << 20, 256)
                 .run(
@@ -50,7 +51,7 @@ class StorageFuzzTest {
         assertThat(Recovered.inspect(disk).hardState()).isEqualTo(found.hardState());
     }
 
-    /** The directory after each step of the life of a replica. */
+    /** Returns the directory after each step of {@link StorageScript}. */
     private static List<Map<String, byte[]>> directories() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         List<Map<String, byte[]>> directories = new ArrayList<>();
@@ -81,7 +82,7 @@ class StorageFuzzTest {
     }
 
     @Test
-    void snapshot_files_are_read_or_refused() throws Exception {
+    void snapshot_files_are_read_or_rejected() throws Exception {
         String name = FileNames.snapshot(LAST);
         byte[] whole = StorageScript.snapshotFile(new Snapshot(LAST, StorageScript.MEMBERS))
                 .toByteArray();
@@ -111,7 +112,7 @@ class StorageFuzzTest {
         }
     }
 
-    /** The contents of one frame are mutated, and all frames written anew. */
+    /** Mutates the payload of one frame, and rewrites all frames with correct checksums. */
     private static byte[] withChangedFrame(String name, byte[] file, RandomGenerator random) {
         boolean isSnapshot = !name.startsWith("wal-");
         long sequence = isSnapshot ? 0 : FileNames.segments(List.of(name)).get(0);

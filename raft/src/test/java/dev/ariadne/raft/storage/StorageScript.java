@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The life of a replica's disk in steps, with a ledger of what each step promised once it returned: appends in one and many
- * sectors, rolls, an overwritten tail, own snapshots with appends between their pieces, compactions, a received snapshot.
+ * A script of storage operations, with the state that each step guarantees once it has returned. It covers appends
+ * within one sector and across several, segment rolls, an overwritten tail, local snapshots interleaved with appends,
+ * compactions, and a received snapshot.
  */
 final class StorageScript {
     static final Identity IDENTITY = new Identity(77, NodeId.of(2), 5);
@@ -25,7 +26,7 @@ final class StorageScript {
 
     private static final EntryId RECEIVED = new EntryId(4, 30);
 
-    /** What must be found on the disk; {@code log} holds all entries since the last reset, by index. */
+    /** The state that must be on the disk. {@code log} holds all entries since the last reset, by index. */
     record Ledger(HardState state, EntryId snapshot, TreeMap<Long, Entry> log) {
         static final Ledger EMPTY = new Ledger(HardState.INITIAL, EntryId.ZERO, new TreeMap<>());
 
@@ -53,7 +54,9 @@ final class StorageScript {
                     keepsLog ? log : new TreeMap<>());
         }
 
-        /** Whether the image holds all of this ledger and nothing else. A commit index may lag, as it can be learned again. */
+        /**
+         * Whether the image contains exactly this state. The commit index may lag, because a node can learn it again.
+         */
         boolean matches(Image image) {
             HardState found = image.hardState();
             return found.term() == state.term()
@@ -167,7 +170,7 @@ final class StorageScript {
         }
     }
 
-    /** The bytes of a snapshot file of 700 bytes in three pieces. */
+    /** Returns a snapshot file with 700 bytes of data in three pieces. */
     static Bytes snapshotFile(Snapshot snapshot) {
         try {
             MemoryDisk disk = new MemoryDisk();

@@ -33,7 +33,7 @@ class WalTest {
     }
 
     @Test
-    void what_append_was_given_is_durable() throws IOException {
+    void appended_data_is_durable() throws IOException {
         HardState state = new HardState(2, NodeId.of(3), 1);
         wal.append(state, entries(2, 1, 3, 10));
         Image image = afterPowerFailure();
@@ -43,7 +43,7 @@ class WalTest {
     }
 
     @Test
-    void a_vote_and_a_term_are_worth_a_sync_each() throws IOException {
+    void vote_and_term_are_each_synced() throws IOException {
         wal.append(new HardState(2, null, 0), List.of());
         assertThat(afterPowerFailure().hardState()).isEqualTo(new HardState(2, null, 0));
         wal.append(new HardState(2, NodeId.of(1), 0), List.of());
@@ -51,7 +51,7 @@ class WalTest {
     }
 
     @Test
-    void a_commit_alone_is_not_written_but_rides_with_the_next_frame() throws IOException {
+    void commit_index_alone_is_written_with_the_next_frame() throws IOException {
         wal.append(new HardState(1, null, 0), entries(1, 1, 3, 10));
         int calls = disk.calls();
         wal.append(new HardState(1, null, 2), List.of());
@@ -63,7 +63,7 @@ class WalTest {
     }
 
     @Test
-    void a_commit_of_a_change_of_the_membership_is_written_at_once() throws IOException {
+    void commit_of_a_membership_change_is_written_immediately() throws IOException {
         ConfChange change = new ConfChange.V2(Transition.AUTO, Single.parseAll("v3"), ByteBuffer.allocate(0));
         wal.append(new HardState(1, null, 0), List.of(new Entry(new EntryId(1, 1), Bytes.EMPTY, change)));
         wal.append(new HardState(1, null, 1), List.of());
@@ -82,7 +82,7 @@ class WalTest {
     }
 
     @Test
-    void an_entry_overwrites_that_of_its_index_and_all_behind() throws IOException {
+    void entry_overwrites_the_log_from_its_index_on() throws IOException {
         wal.append(null, entries(1, 1, 5, 10));
         wal.append(new HardState(2, null, 2), entries(2, 3, 3, 20));
         List<Entry> expected = List.of(
@@ -102,7 +102,7 @@ class WalTest {
     }
 
     @Test
-    void compaction_deletes_segments_that_hold_nothing_behind_the_index() throws IOException {
+    void compaction_deletes_segments_without_entries_after_the_index() throws IOException {
         for (int i = 1; i <= 9; i++) {
             wal.append(new HardState(1, null, i - 1), entries(1, i, i, 600));
         }
@@ -118,7 +118,7 @@ class WalTest {
     }
 
     @Test
-    void compaction_keeps_the_segment_that_is_written_to() throws IOException {
+    void compaction_keeps_the_current_segment() throws IOException {
         wal.append(new HardState(1, null, 3), entries(1, 1, 3, 2000));
         snapshot(new EntryId(1, 3));
         wal.compact(3);
@@ -133,7 +133,7 @@ class WalTest {
     }
 
     @Test
-    void a_reset_log_is_committed_up_to_the_snapshot_and_goes_on_after_it() throws IOException {
+    void reset_log_is_committed_up_to_the_snapshot_and_continues_after_it() throws IOException {
         wal.append(new HardState(1, null, 1), entries(1, 1, 5, 10));
         snapshot(new EntryId(3, 4));
         wal.reset(new EntryId(3, 4));
@@ -145,7 +145,7 @@ class WalTest {
     }
 
     @Test
-    void a_caller_that_breaks_the_rules_is_told_so_and_nothing_changes() throws IOException {
+    void invalid_call_throws_and_changes_nothing() throws IOException {
         HardState state = new HardState(3, NodeId.of(2), 2);
         wal.append(state, entries(3, 1, 4, 10));
         int calls = disk.calls();

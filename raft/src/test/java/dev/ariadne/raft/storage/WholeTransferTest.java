@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A disk may stop a transfer half way, and nothing above it notices. */
+/** Short reads and writes of a disk must be invisible to the code above it. */
 class WholeTransferTest {
     @Test
-    void a_replica_leaves_the_same_files_on_a_disk_of_short_transfers() throws IOException {
+    void short_transfers_produce_the_same_files() throws IOException {
         MemoryDisk whole = runScript(new MemoryDisk());
         MemoryDisk inPieces = runScript(new MemoryDisk().transferringAtMost(7));
         assertThat(inPieces.calls()).isGreaterThan(3 * whole.calls());
@@ -43,14 +43,14 @@ class WholeTransferTest {
     }
 
     @Test
-    void a_disk_that_takes_nothing_and_says_nothing_is_not_asked_for_ever() {
+    void write_that_makes_no_progress_fails_instead_of_looping() {
         assertThatThrownBy(() -> WholeTransfer.write(new Stubborn(), 5, ByteBuffer.allocate(9)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the disk takes none of 9 bytes at byte 5");
     }
 
     @Test
-    void a_write_that_finds_room_for_a_part_only_leaves_that_part() throws IOException {
+    void write_that_fills_the_disk_leaves_a_partial_write() throws IOException {
         MemoryDisk disk = new MemoryDisk();
         try (DiskFile file = disk.create("a")) {
             disk.withRoomFor(4);
@@ -62,7 +62,7 @@ class WholeTransferTest {
         }
     }
 
-    /** Moves no byte. */
+    /** A file that never transfers a byte. */
     private static final class Stubborn implements DiskFile {
         @Override
         public long size() {

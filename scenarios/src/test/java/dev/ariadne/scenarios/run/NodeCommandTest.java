@@ -62,8 +62,8 @@ class NodeCommandTest {
     @Test
     void flags_that_make_no_sense() {
         complains(USAGE, "'nonsense' is not an address", "--cluster", "nonsense");
-        complains(USAGE, "port 99999 is not within", "--cluster", "127.0.0.1:99999");
         complains(USAGE, "--id 4 is out of range: --cluster has 1 addresses", "--id", "4");
+        complains(USAGE, "port must be between 0 and 65535, but is 99999", "--cluster", "127.0.0.1:99999");
         complains(USAGE, "an address is twice", "--cluster", "127.0.0.1:1,127.0.0.1:1");
         complains(USAGE, "'nonsense' is not an address", "--listen", "nonsense");
         complains(USAGE, "node 1 at 127.0.0.1:1 is not among the first members", "--listen", "127.0.0.1:1");
@@ -186,7 +186,7 @@ class NodeCommandTest {
         says("FILE:2: 'port' is set twice", "port = 1\nport = 1", Map.of());
         says("FILE:1: unknown setting 'config'", "config = x", Map.of());
         says("waitingMax 0 is not positive", "waiting = 0", Map.of());
-        says("snapshotEveryBytes 0 is not positive", "snapshot-mib = 0", Map.of());
+        says("snapshotEveryBytes is 0, but must be positive", "snapshot-mib = 0", Map.of());
         says("the bound on connections, 0, is not positive", "connections = 0", Map.of());
         says("the bound on operations under way, -1, is not positive", "operations = -1", Map.of());
         says("the bound on watches, 0, is not positive", "", Map.of("ARIADNE_WATCHES", "0"));

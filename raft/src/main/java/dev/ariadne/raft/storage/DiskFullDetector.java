@@ -7,13 +7,15 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Tells a lack of room from other failures. Java has nothing but the system's message for it, which is in the language of whoever started
- * the process; what the system says there, it says of the device that is always full as well.
+ * Distinguishes a full disk from other I/O errors. Java exposes only the operating system's message, which depends on
+ * the locale of the process. This class learns the local wording by writing to {@code /dev/full}.
  */
-final class FullDisk {
+final class DiskFullDetector {
     private static final String ALWAYS_FULL = "/dev/full";
 
-    /** What the system calls a lack of room, or of quota; for the latter there is no device to ask. */
+    /**
+     * The messages for a full disk or an exceeded quota. No device produces the quota message, so it is listed here.
+     */
     private static final Set<String> WORDS = words(
             "No space left on device",
             "Disk quota exceeded",
@@ -21,7 +23,7 @@ final class FullDisk {
             "D\u00e9bordement du quota d'espace disque",
             "Se ha excedido la cuota de disco");
 
-    private FullDisk() {}
+    private DiskFullDetector() {}
 
     private static Set<String> words(String... known) {
         Set<String> words = new LinkedHashSet<>(Arrays.asList(known));
@@ -29,7 +31,7 @@ final class FullDisk {
             full.write(0);
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
-            if (!message.contains(ALWAYS_FULL)) { // which it does where there is no such device
+            if (!message.contains(ALWAYS_FULL)) { // the message names the device if it cannot be opened
                 words.add(message);
             }
         }

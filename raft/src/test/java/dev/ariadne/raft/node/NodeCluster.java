@@ -31,11 +31,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** Replicas in one room, whose disks, wire and clocks stand still until the test moves them. */
-final class Room {
+/** A cluster of {@link RaftNode}s whose disks, network and clocks advance only when the test drives them. */
+final class NodeCluster {
     static final long TICK = 100;
 
-    /** Elections after 10 to 19 ticks, a snapshot every 10 entries, 2 entries kept behind it, chunks of 64 bytes, segments of 1 KiB. */
+    /**
+     * An election timeout of 10 to 19 ticks, a snapshot every 10 entries, 2 catch-up entries, 64-byte chunks and 1 KiB
+     * segments.
+     */
     static final RaftNodeConfig CONFIG = new RaftNodeConfig(
             TICK,
             10,
@@ -52,35 +55,35 @@ final class Room {
             64,
             new WalOptions(1 << 10));
 
-    /** Only large logs are worth a snapshot; a thousand entries are kept behind it if they are small. */
+    /** Returns a configuration in which the size of the log triggers snapshots, with up to 1,000 catch-up entries. */
     static RaftNodeConfig withSnapshotEveryBytes(long bytes) {
         return CONFIG.withSnapshots(1_000, bytes, 1_000);
     }
 
-    /** The last of the entries that the disks of a room of three are formatted with. */
+    /** The last entry on the formatted disks of a three-node cluster. */
     static final EntryId FORMATTED = new EntryId(1, 3);
 
     static final long CLUSTER = 7;
 
-    /** One replica and what is around it. */
+    /** One node with its disk, state machine and storage queues. */
     final class Replica implements Workers {
         final NodeId id;
         final List<StorageJob> jobs = new ArrayList<>();
 
-        /** Of the storage worker, not heard by the loop yet. */
-        final Deque<StorageAnswer> answers = new ArrayDeque<>();
+        /** The storage worker's results that the loop has not processed yet. */
+        final Deque<StorageResult> answers = new ArrayDeque<>();
 
         MemoryDisk disk = new MemoryDisk();
 
-        /** Whether {@link Room#settle} leaves its disk alone. */
-        boolean diskStands;
+        /** Whether {@link NodeCluster#settle} skips this node's storage jobs. */
+        boolean diskPaused;
 
         ListMachine machine = new ListMachine();
         RaftNode node;
         long now;
         private int starts;
-        private BiConsumer<List<StorageJob>, Consumer<StorageAnswer>> worker;
-        private Consumer<StorageAnswer> onAnswer;
+        private BiConsumer<List<StorageJob>, Consumer<StorageResult>> worker;
+        private Consumer<StorageResult> onAnswer;
 
         Replica(NodeId id) {
             this.id = id;
@@ -90,12 +93,12 @@ final class Room {
         @Override
         @SuppressWarnings("unchecked")
         public <J, A> Consumer<J> start(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> hear) {
-            worker = (BiConsumer<List<StorageJob>, Consumer<StorageAnswer>>) (BiConsumer<?, ?>) batch;
-            onAnswer = (Consumer<StorageAnswer>) (Consumer<?>) hear;
+            worker = (BiConsumer<List<StorageJob>, Consumer<StorageResult>>) (BiConsumer<?, ?>) batch;
+            onAnswer = (Consumer<StorageResult>) (Consumer<?>) hear;
             return job -> jobs.add((StorageJob) job);
         }
 
-        /** Starts it on what is on its disk; what was in memory is gone. */
+        /** Starts the node from its disk, discarding all in-memory state. */
         void start() throws IOException {
             jobs.clear();
             answers.clear();
@@ -110,7 +113,7 @@ final class Room {
             start();
         }
 
-        /** Lets the worker do all its jobs as one batch. */
+        /** Runs all queued storage jobs as one batch. */
         void work() {
             work(jobs.size());
         }
@@ -123,14 +126,14 @@ final class Room {
             }
         }
 
-        /** Lets the loop hear what the worker has done. */
+        /** Delivers the storage worker's results to the node. */
         void hear() {
             while (!answers.isEmpty()) {
                 hear(answers.poll());
             }
         }
 
-        void hear(StorageAnswer answer) {
+        void hear(StorageResult answer) {
             onAnswer.accept(answer);
             node.flush();
         }
@@ -167,7 +170,7 @@ final class Room {
             return node.configuration();
         }
 
-        /** Lets time pass for this replica only. */
+        /** Advances time for this node only. */
         void tick(int ticks) {
             for (int i = 0; i < ticks; i++) {
                 now += TICK;
@@ -186,12 +189,12 @@ final class Room {
     final List<Message> wire = new ArrayList<>();
     Predicate<Message> lost = message -> false;
 
-    /** With voters that count from one. */
-    Room(int size) throws IOException {
+    /** Creates a cluster whose voters are numbered from 1. */
+    NodeCluster(int size) throws IOException {
         this(size, CONFIG);
     }
 
-    Room(int size, RaftNodeConfig config) throws IOException {
+    NodeCluster(int size, RaftNodeConfig config) throws IOException {
         this.config = config;
         AddressBook first = contacts(LongStream.rangeClosed(1, size).toArray());
         for (NodeId id : first.contacts().keySet()) {
@@ -199,7 +202,7 @@ final class Room {
         }
     }
 
-    /** Where these are in this room, of whatever incarnation. */
+    /** Returns the contacts of the given nodes, without incarnations. */
     static AddressBook contacts(long... ids) {
         AddressBook contacts = AddressBook.EMPTY;
         for (long id : ids) {
@@ -208,7 +211,7 @@ final class Room {
         return contacts;
     }
 
-    /** Starts one with an empty disk, that of a newcomer or of a member who has lost its own. */
+    /** Starts a node with an empty disk: a new node, or a member that lost its disk. */
     Replica join(long id, long incarnation) throws IOException {
         return enter(NodeId.of(id), incarnation, AddressBook.EMPTY);
     }
@@ -225,31 +228,31 @@ final class Room {
         return replicas.get(NodeId.of(id));
     }
 
-    /** Takes what is on the wire. */
+    /** Removes and returns all messages in flight. */
     List<Message> take() {
         List<Message> taken = List.copyOf(wire);
         wire.clear();
         return taken;
     }
 
-    /** Takes messages of one kind from the wire and leaves the others. */
+    /** Removes and returns the messages of one kind, and leaves the others in flight. */
     <M extends Message> List<M> take(Class<M> kind) {
         List<M> taken = wire.stream().filter(kind::isInstance).map(kind::cast).toList();
         wire.removeIf(kind::isInstance);
         return taken;
     }
 
-    /** Lets everything happen that needs no time. */
+    /** Delivers messages and runs storage jobs until none are left, without advancing time. */
     void settle() {
         for (int rounds = 0; !isQuiet(); rounds++) {
-            assertThat(rounds).as("messages without end").isLessThan(10_000);
+            assertThat(rounds).as("messages delivered without settling").isLessThan(10_000);
             for (Message message : take()) {
                 if (!lost.test(message)) {
                     deliver(message);
                 }
             }
             for (Replica replica : replicas.values()) {
-                if (!replica.diskStands) {
+                if (!replica.diskPaused) {
                     replica.work();
                 }
                 replica.hear();
@@ -257,7 +260,7 @@ final class Room {
         }
     }
 
-    /** As a transport does: only between those who know each other. */
+    /** Delivers a message if both nodes allow it, as a transport does. */
     void deliver(Message message) {
         Replica from = replica(message.from().value());
         Replica to = replicas.get(message.to());
@@ -270,10 +273,10 @@ final class Room {
 
     private boolean isQuiet() {
         return wire.isEmpty()
-                && replicas.values().stream().allMatch(r -> (r.diskStands || r.jobs.isEmpty()) && r.answers.isEmpty());
+                && replicas.values().stream().allMatch(r -> (r.diskPaused || r.jobs.isEmpty()) && r.answers.isEmpty());
     }
 
-    /** Lets a tick pass for everybody, and then all that needs no time. */
+    /** Advances all nodes tick by tick, and settles after each tick. */
     void tick(int ticks) {
         for (int i = 0; i < ticks; i++) {
             replicas.values().forEach(replica -> replica.tick(1));
@@ -281,7 +284,7 @@ final class Room {
         }
     }
 
-    /** Lets only this one's election timer run out. */
+    /** Ticks only the given node until it is the leader. */
     void elect(long id) {
         for (int i = 0; i < 40 && !replica(id).node.isLeader(); i++) {
             replica(id).tick(1);
@@ -297,7 +300,7 @@ final class Room {
         }
     }
 
-    /** Cuts a replica off from all others. */
+    /** Isolates a node from all others. */
     void isolate(long id) {
         lost = lost.or(m -> m.from().value() == id || m.to().value() == id);
     }

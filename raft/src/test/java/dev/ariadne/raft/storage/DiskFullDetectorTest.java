@@ -11,21 +11,23 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A lack of room is one in every language. */
-class FullDiskTest {
+/** A full disk must be detected in every locale. */
+class DiskFullDetectorTest {
     private static final Path FULL = Path.of("/dev/full");
 
     @Test
-    void a_failure_is_no_lack_of_room() {
-        assertThat(FullDisk.isReason(new IOException("Input/output error"))).isFalse();
-        assertThat(FullDisk.isReason(new IOException())).isFalse();
-        assertThat(FullDisk.isReason(new IOException("Disk quota exceeded"))).isTrue();
+    void other_io_errors_are_not_a_full_disk() {
+        assertThat(DiskFullDetector.isReason(new IOException("Input/output error")))
+                .isFalse();
+        assertThat(DiskFullDetector.isReason(new IOException())).isFalse();
+        assertThat(DiskFullDetector.isReason(new IOException("Disk quota exceeded")))
+                .isTrue();
     }
 
     @Test
-    void it_is_known_in_whatever_language_the_system_speaks() throws Exception {
+    void full_disk_is_detected_in_any_locale() throws Exception {
         assumeTrue(Files.exists(FULL), "no device that is always full");
-        for (String locale : List.of("C", "de_DE.UTF-8", "ja_JP.UTF-8")) { // of those that are installed
+        for (String locale : List.of("C", "de_DE.UTF-8", "ja_JP.UTF-8")) { // effective only if the locale is installed
             ProcessBuilder builder = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
@@ -40,14 +42,16 @@ class FullDiskTest {
         }
     }
 
-    /** Writes where there is never room, in a process of its own, as its language is decided when it starts. */
+    /**
+     * Writes to {@code /dev/full}. It runs in a separate process, because the locale is fixed when a process starts.
+     */
     static final class Writer {
         /** @param args none */
         public static void main(String[] args) {
             try (FileOutputStream out = new FileOutputStream(FULL.toFile())) {
                 out.write(1);
             } catch (IOException e) {
-                System.out.println(FullDisk.isReason(e) ? "full" : e.getMessage());
+                System.out.println(DiskFullDetector.isReason(e) ? "full" : e.getMessage());
             }
         }
     }

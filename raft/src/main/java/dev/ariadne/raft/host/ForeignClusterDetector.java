@@ -11,27 +11,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a node of another cluster that has the same id, as clusters have that were begun with the same addresses one after the other.
- * What such a node acknowledges is in its own log, and not in that of who asked.
+ * Detects a peer that has this node's cluster ID but belongs to a different cluster. That happens when two clusters
+ * were created with the same addresses, one after the other. The acknowledgements of such a peer refer to a different
+ * log.
  *
- * <p>Who calls is asked at its address in the book what its log says of this replica. That is done while the book does not say
- * which disk the member has, and when a leader calls with another one than the book says; anybody else is the member, or refused.
- * Hosts that do not tell their {@link Receiver#membership} do not ask for that of others either.
+ * <p>The check connects to the peer's address in the address book and asks which incarnation its log records for this
+ * node. It runs only if the address book has no incarnation for the peer, or if a leader connects with a different
+ * incarnation than the recorded one. Any other peer either is the member or is rejected. A host that does not provide
+ * {@link Receiver#membership} does not query its peers either.
  */
-final class Namesakes {
+final class ForeignClusterDetector {
     private static final int ANSWER_MILLIS_MAX = 2_000;
 
     private final Identity self;
     private final Wire wire;
     private final Receiver receiver;
 
-    Namesakes(Identity self, Wire wire, Receiver receiver) {
+    ForeignClusterDetector(Identity self, Wire wire, Receiver receiver) {
         this.self = self;
         this.wire = wire;
         this.receiver = receiver;
     }
 
-    /** Says in one line why not, if who calls is not to be talked to. */
+    /** Returns a one-line reason to reject the connecting peer, or null to accept it. */
     @Nullable
     String objection(Hello hello, AddressBook book) {
         Identity from = hello.from();
@@ -51,25 +53,25 @@ final class Namesakes {
             if (!roster.from().equals(from)) {
                 return null;
             }
-            if (known == null) { // its log is from before this replica joined, or of another cluster
+            if (known == null) { // its log predates this node's joining, or belongs to another cluster
                 return isUnnamed && knowsOthers(theirs, book) ? isOfAnother(from.nodeId()) : null;
             }
             if (known.incarnation() == self.incarnation()) {
                 return null;
             }
-            // Who has not joined yet by its own log only lags, and will learn the rest.
+            // A peer whose own log does not list it as a member yet is only lagging, and will catch up.
             if (isUnnamed) {
                 return known.incarnation() != 0 && names(theirs, from) ? isOfAnother(from.nodeId()) : null;
             }
             return names(book, self) ? isOfAnother(self.nodeId()) : null;
         } catch (IOException e) {
             return e.getCause() instanceof SocketTimeoutException
-                    ? "node " + from.nodeId() + " does not say whom it knows: " + e.getMessage()
-                    : null; // it does not know its cluster yet, or cannot be called
+                    ? "node " + from.nodeId() + " did not report its membership: " + e.getMessage()
+                    : null; // the peer does not know its cluster yet, or is unreachable
         }
     }
 
-    /** Whether two books name members of the same ids, and not one of them is the same. */
+    /** Whether both address books have incarnations for some of the same IDs, and all of those incarnations differ. */
     private static boolean knowsOthers(AddressBook theirs, AddressBook ours) {
         List<NodeId> common = ours.contacts().keySet().stream()
                 .filter(id -> isNamed(ours, id) && isNamed(theirs, id))
@@ -92,8 +94,8 @@ final class Namesakes {
 
     private static String isOfAnother(NodeId strange) {
         return "node " + strange
-                + " has the disk of another cluster that was begun with the same addresses, and cannot take part. Keep"
-                + " its directory elsewhere, and start it with an empty one, or with the one that it had in the"
-                + " present cluster";
+                + " has the disk of another cluster that was created with the same addresses, and cannot join. Move"
+                + " its data directory aside, then start it with an empty directory or with the one that it had in the"
+                + " current cluster";
     }
 }

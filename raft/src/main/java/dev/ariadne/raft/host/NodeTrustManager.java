@@ -19,38 +19,40 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Believes whom another believes, and names the certificate of a server that it refuses: the JDK says only what it has looked for. Where a
- * node is known to be, its name does as well as the address.
+ * Wraps a trust manager to add two features. If it rejects a server certificate, the error names that certificate,
+ * whereas the JDK reports only the name that it expected. And if a node is known to be at an address, a certificate for
+ * {@code node-ID} is accepted in place of one for that address.
  */
-final class NamingTrust extends X509ExtendedTrustManager {
+final class NodeTrustManager extends X509ExtendedTrustManager {
     private static final Pattern NODE = Pattern.compile("node-([1-9][0-9]{0,17})");
 
-    private final X509ExtendedTrustManager judge;
+    private final X509ExtendedTrustManager delegate;
     private final Function<NodeId, @Nullable Address> nodes;
 
-    private NamingTrust(X509ExtendedTrustManager judge, Function<NodeId, @Nullable Address> nodes) {
-        this.judge = judge;
+    private NodeTrustManager(X509ExtendedTrustManager delegate, Function<NodeId, @Nullable Address> nodes) {
+        this.delegate = delegate;
         this.nodes = nodes;
     }
 
-    static TrustManager[] all(TrustManager[] judges, Function<NodeId, @Nullable Address> nodes) {
-        return Arrays.stream(judges)
-                .map(judge ->
-                        judge instanceof X509ExtendedTrustManager extended ? new NamingTrust(extended, nodes) : judge)
+    static TrustManager[] all(TrustManager[] delegates, Function<NodeId, @Nullable Address> nodes) {
+        return Arrays.stream(delegates)
+                .map(delegate -> delegate instanceof X509ExtendedTrustManager extended
+                        ? new NodeTrustManager(extended, nodes)
+                        : delegate)
                 .toArray(TrustManager[]::new);
     }
 
     @FunctionalInterface
-    private interface Judgement {
-        void pass() throws CertificateException;
+    private interface TrustCheck {
+        void run() throws CertificateException;
     }
 
-    private static void judge(X509Certificate[] chain, Judgement judgement) throws CertificateException {
+    private static void checkOrExplain(X509Certificate[] chain, TrustCheck check) throws CertificateException {
         try {
-            judgement.pass();
+            check.run();
         } catch (CertificateException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause(); // by which the JDK chooses its alert
-            throw new CertificateException(named(chain[0]) + " is refused: " + e.getMessage(), cause);
+            Throwable cause = e.getCause() == null ? e : e.getCause(); // the JDK chooses its TLS alert by the cause
+            throw new CertificateException(named(chain[0]) + " was rejected: " + e.getMessage(), cause);
         }
     }
 
@@ -73,20 +75,20 @@ final class NamingTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judge(chain, () -> judge.checkServerTrusted(chain, type));
+        checkOrExplain(chain, () -> delegate.checkServerTrusted(chain, type));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge(chain, () -> judge.checkServerTrusted(chain, type, socket));
+        checkOrExplain(chain, () -> delegate.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         if (namesNodeThere(chain[0], engine)) {
-            checkServerTrusted(chain, type); // without the address
+            checkServerTrusted(chain, type); // skips the host name check
         } else {
-            judge(chain, () -> judge.checkServerTrusted(chain, type, engine));
+            checkOrExplain(chain, () -> delegate.checkServerTrusted(chain, type, engine));
         }
     }
 
@@ -101,21 +103,21 @@ final class NamingTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judge.checkClientTrusted(chain, type);
+        delegate.checkClientTrusted(chain, type);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge.checkClientTrusted(chain, type, socket);
+        delegate.checkClientTrusted(chain, type, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judge.checkClientTrusted(chain, type, engine);
+        delegate.checkClientTrusted(chain, type, engine);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return judge.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 }

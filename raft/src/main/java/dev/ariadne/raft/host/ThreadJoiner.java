@@ -2,12 +2,12 @@ package dev.ariadne.raft.host;
 
 import java.util.concurrent.TimeUnit;
 
-/** Waiting for a thread to end. */
-final class Joining {
-    /** A thread that does not end by then hangs in the disk or the network, and ends with the process. */
+/** Waits a limited time for a thread to end. */
+final class ThreadJoiner {
+    /** A thread that has not ended by then is stuck in disk or network I/O, and ends with the process. */
     private static final long PATIENCE_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
-    private Joining() {}
+    private ThreadJoiner() {}
 
     static void join(Thread thread) {
         try {

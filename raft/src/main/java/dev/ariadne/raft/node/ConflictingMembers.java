@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Members that contradict the log of a leader, until it leads no more, and why. */
-final class Contradictions {
+/** The members whose responses contradict the leader's log, with a description for each. Valid for one term. */
+final class ConflictingMembers {
     private final Map<NodeId, String> reasons = new TreeMap<>();
     private long term;
 
@@ -26,7 +26,7 @@ final class Contradictions {
         return inTerm == term ? new TreeMap<>(reasons) : new TreeMap<>();
     }
 
-    /** For those that were replaced. */
+    /** Forgets members that were replaced. */
     void forget(Predicate<NodeId> which) {
         reasons.keySet().removeIf(which);
     }

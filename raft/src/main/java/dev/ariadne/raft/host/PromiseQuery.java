@@ -12,15 +12,16 @@ import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica that is about to start asks others behind the question for their {@link Roster}: what it has promised them. It says who it
- * is; the answer is a term and an index, and then both again, inverted. Earlier versions end the connection instead.
+ * A query that a starting node sends after its {@link Roster} request, to learn its last vote or acknowledgement that
+ * the peer has seen. The query contains the node's identity. The response is a term and an index, followed by the
+ * bitwise complements of both. Older versions close the connection instead.
  */
-final class PromiseQuestion {
+final class PromiseQuery {
     private static final int QUESTION = 'A' << 24 | 'P' << 16 | 1;
 
-    private PromiseQuestion() {}
+    private PromiseQuery() {}
 
-    /** @return null if the other does not answer this */
+    /** @return null if the peer does not respond to the query */
     static @Nullable Promised ask(Socket talk, Identity self) {
         try {
             talk.getOutputStream()
@@ -40,7 +41,7 @@ final class PromiseQuestion {
         }
     }
 
-    /** Answers, if there is a question. */
+    /** Responds to the query, if the peer sends one. */
     static void answer(DataInputStream in, OutputStream out, Receiver receiver) throws IOException {
         int opening;
         try {

@@ -1,0 +1,44 @@
+package dev.ariadne.raft.node;
+
+import dev.ariadne.raft.core.Message.SnapshotChunk;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.List;
+
+/** The result of a {@link StorageJob}, which the storage worker sends to the loop. */
+sealed interface StorageResult {
+    /**
+     * The write is durable.
+     *
+     * @param installed the pieces of the snapshot to install; empty if the write had no snapshot
+     */
+    record Written(StorageJob.Write write, List<Bytes> installed) implements StorageResult {}
+
+    /** A slice of the snapshot was written, and more remains. */
+    record SnapshotContinues() implements StorageResult {}
+
+    /** A local snapshot is durable. */
+    record SnapshotSaved(Snapshot snapshot) implements StorageResult {}
+
+    /** A local snapshot was abandoned and deleted because the disk was full. */
+    record SnapshotGivenUp() implements StorageResult {}
+
+    /** The disk is full. The write and all later jobs wait until a {@code TryAgain} job finds free space. */
+    record DiskFull() implements StorageResult {}
+
+    /** A chunk was read from a snapshot file. */
+    record ChunkRead(NodeId to, Snapshot snapshot, long offset, long size, Bytes data) implements StorageResult {}
+
+    /** The snapshot file no longer exists. */
+    record ChunkMissing(NodeId to, Snapshot snapshot) implements StorageResult {}
+
+    /** The first {@code received} bytes of the file that {@code chunk} belongs to are stored. */
+    record ChunkKept(SnapshotChunk chunk, long received) implements StorageResult {}
+
+    /** The received file is complete and verified. */
+    record SnapshotReceived(SnapshotChunk lastChunk) implements StorageResult {}
+
+    /** The disk failed, and the worker ignores all further jobs. */
+    record Failed(String reason) implements StorageResult {}
+}
