@@ -1,19 +1,27 @@
-// A service and a test that runs it under faults. The test is red: see NoteServer.
+// A service and a test that runs it under faults. The test fails until you fix the bug in NoteServer.
 plugins {
     java
 }
 
 repositories {
-    mavenLocal() // where `mvn install` puts Ariadne
+    mavenLocal() // `mvn install` puts Ariadne here.
     mavenCentral()
 }
 
 dependencies {
     testImplementation("dev.ariadne:ariadne-sim:0.2.0")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
+    testImplementation("org.assertj:assertj-core:3.27.7")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher:1.14.4")
 }
 
 tasks.test {
     useJUnitPlatform()
+    testLogging {
+        // By default, Gradle prints neither a failure's message nor the summary of a passing run.
+        exceptionFormat = org.gradle.api.tasks.testing.logging.TestExceptionFormat.FULL
+        showStandardStreams = true
+    }
+    // Without these inputs, Gradle would skip a test that passed, even with another SIM_SEED or SIM_SEEDS.
+    inputs.property("sim", providers.environmentVariablesPrefixedBy("SIM_"))
 }

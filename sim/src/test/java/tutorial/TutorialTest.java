@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -35,6 +36,7 @@ class TutorialTest {
     private final String right = shown.replace(WRONG, RIGHT);
 
     @Test
+    @Tag("live")
     void its_test_is_short_and_finds_nothing_once_it_is_cured(@TempDir Path directory) throws Exception {
         assertThat(shown).containsOnlyOnce(WRONG);
         assertThat(shown.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("/")))
@@ -52,6 +54,7 @@ class TutorialTest {
     }
 
     @Test
+    @Tag("live")
     void the_reader_finds_the_bug_as_shown(@TempDir Path directory) throws Exception {
         Class<?> test = compile(shown, directory);
         String found = run(test, Map.of()).get(0);
