@@ -14,7 +14,9 @@ import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.ProgramFiles;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.nemesis.FaultMix;
+import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.nemesis.FaultWindow;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Nemesis;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -35,18 +37,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seed's world, with a network, processes that have disks and clocks, a nemesis, and what must hold. Everything that happens in it
- * follows from the seed and the code.
+ * One simulated run. A test adds servers and clients, runs them under faults, and checks the result with ordinary assertions.
  *
- * <p>A simulation ends at the first violation: whatever is then running is left at once, by an error that it should not catch. A
- * violation is an {@link #always} that does not hold, a {@link #fail}, an exception that a process or the simulation itself throws, or a
- * {@link Budget} used up.
+ * <pre>{@code
+ * Machine server = sim.server("notes", NoteServer.class).readyOnPort(7000);
+ * sim.client("writer", () -> writeNotes("notes", 7000));
+ * sim.run(Faults.of(CRASH, POWER_LOSS));
+ * assertThat(server.read("notes.txt").lines()).containsAll(acknowledged);
+ * }</pre>
+ *
+ * <p>The seed and the code determine everything that happens. The run ends at its first violation: a failed assertion or {@link #always}, an
+ * uncaught exception, or an exhausted {@link Budget}. The test is then unwound by an {@code Error}, which it must not catch.
  */
 public final class Sim {
     private final World world;
@@ -57,13 +68,13 @@ public final class Sim {
     private final Buggify buggify;
     private final Checks checks;
 
-    /** What the seed drew for this run: picks and faults. */
+    /** The picks and faults of this run so far. */
     private Plan plan;
 
-    /** What takes the place of all that would be drawn; null where the seed draws. */
+    /** The plan to replay, or null if the seed generates picks and faults. */
     private final @Nullable Plan given;
 
-    /** Whether the faults that were given are scheduled. */
+    /** Whether the remaining faults of the given plan are scheduled. */
     private boolean begun;
 
     private final List<String> notes = new ArrayList<>();
@@ -71,6 +82,7 @@ public final class Sim {
     private final Map<String, Supplier<String>> attachments = new LinkedHashMap<>();
     private final List<Machine> added = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Workload workload = new Workload(this);
     private @Nullable Machines machines;
     private DiskModel diskModel;
     private boolean running;
@@ -83,8 +95,13 @@ public final class Sim {
         checks = new Checks(world::now);
         buggify = new Buggify(seed);
         network = new SimNetwork(world);
-        supervisor = new Supervisor(world, network, new Uncaught(checks, () -> healed));
+        supervisor = new Supervisor(world, network, new Uncaught(checks, () -> healed, workload::exited));
         supervisor.buggify(buggify);
+        network.onRequest(id -> {
+            if (!supervisor.exposed().contains(id)) {
+                workload.requestSent();
+            }
+        });
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);
         plan = new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
         diskModel = given == null
@@ -93,19 +110,16 @@ public final class Sim {
     }
 
     /**
-     * Plays a simulation to its end.
+     * Runs a simulation to its end.
      *
-     * @param trace keeps the hash, and the story if it has a sink
-     * @return the world as it was left, to be asked for its {@link #violation}
+     * @param trace computes the hash, and passes the events to its sink if it has one
+     * @return the finished run; see {@link #violation}
      */
     public static Sim play(Simulation simulation, long seed, Budget budget, Trace trace) {
         return play(simulation, new Sim(seed, null, budget, trace));
     }
 
-    /**
-     * Plays a simulation with what an earlier run drew, or what is left of it: where the simulation draws faults for the first time, those of
-     * the plan are scheduled, and no others at all; and what it picks is as planned.
-     */
+    /** Runs a simulation with the picks and faults of a plan, instead of generating them from the seed. */
     public static Sim play(Simulation simulation, Plan plan, Budget budget, Trace trace) {
         return play(simulation, new Sim(plan.seed(), plan, budget, trace));
     }
@@ -132,7 +146,89 @@ public final class Sim {
         return sim;
     }
 
-    // The world and what is in it.
+    // Servers and clients.
+
+    /**
+     * Adds a machine that runs a program's {@code main} method. The program starts when simulated time next passes, so the test can first
+     * configure the machine and declare when it is {@linkplain Machine#readyOnPort ready}. By default, a server is ready when it listens on any
+     * port or has run for a second.
+     *
+     * @param name the machine's host name
+     */
+    public Machine server(String name, Class<?> mainClass, String... arguments) {
+        return workload.server(machine(name), mainClass, List.of(arguments));
+    }
+
+    /** Adds {@linkplain #server servers} with the same arguments. Their host names are {@code name} followed by 1, 2 and so on. */
+    public Cluster cluster(String name, int size, Class<?> mainClass, String... arguments) {
+        return cluster(name, size, mainClass, node -> List.of(arguments));
+    }
+
+    /** Adds {@linkplain #server servers} with arguments that depend on the node. */
+    public Cluster cluster(String name, int size, Class<?> mainClass, Function<Cluster.Node, List<String>> arguments) {
+        return workload.cluster(name, size, mainClass, arguments);
+    }
+
+    /**
+     * Adds a machine that runs blocking test code during the next {@link #run(Faults) run}. The client has finished when the code returns. An
+     * uncaught exception fails the run.
+     */
+    public Machine client(String name, Task code) {
+        return workload.client(name, client -> code.run(), code);
+    }
+
+    /** Adds a {@linkplain #client(String, Task) client} whose code uses {@link Client} to attempt or retry operations. */
+    public Machine client(String name, Client.Code code) {
+        return workload.client(name, code, code);
+    }
+
+    /** Adds several {@linkplain #client(String, Task) clients} that run the same code concurrently. */
+    public List<Machine> clients(int count, Client.Code code) {
+        checkArgument(count >= 1, "The number of clients must be at least 1, but is %s.", count);
+        return IntStream.range(0, count)
+                .mapToObj(any -> workload.client(null, code, code))
+                .toList();
+    }
+
+    /**
+     * Waits until the servers are ready, and runs the clients under faults. When the clients have finished or the {@linkplain Faults#during
+     * fault window} is over, it ends all faults. It returns when the clients have finished and the servers are ready again. Each of these waits
+     * fails the run after the {@link #timeout}.
+     *
+     * @throws IllegalArgumentException if one of the fault kinds cannot occur on this run's machines
+     */
+    public void run(Faults faults) {
+        workload.run(faults);
+    }
+
+    /** Waits until the servers are ready, and runs the clients to their end without faults. */
+    public void run() {
+        workload.run(null);
+    }
+
+    /** Adds a client, {@linkplain #run() runs} it without faults, and returns its result. Use it to prepare or read the servers' data. */
+    public <T extends @Nullable Object> T call(Callable<T> code) {
+        List<T> result = new ArrayList<>();
+        workload.client(null, client -> result.add(code.call()), code);
+        run();
+        return result.get(0);
+    }
+
+    /** Waits until all servers are ready, except those that the test has stopped. Call it between servers that must start in order. */
+    public void awaitReady() {
+        workload.awaitReady();
+    }
+
+    /** Sets how long servers may take to become ready, and how long clients may take once faults have ended. The default is two minutes. */
+    public void timeout(Duration time) {
+        workload.timeout(time);
+    }
+
+    Workload workload() {
+        return workload;
+    }
+
+    // The simulated world.
 
     public long seed() {
         return world.seed();
@@ -154,15 +250,15 @@ public final class Sim {
         return nemesis;
     }
 
-    /** A fresh stream of draws; see {@link World#draws}. */
+    /** Returns a new stream of random numbers; see {@link World#draws}. */
     public Draws draws(String label, long... entity) {
         return world.draws(label, entity);
     }
 
     /**
-     * Draws a setting of this run, both bounds included, and shows it with a failure.
+     * Returns a random setting between two inclusive bounds. The plan and the failure report include it.
      *
-     * @param name of letters, digits, '.', '_' and '-'; the same name gives the same value
+     * @param name consists of letters, digits, '.', '_' and '-'; the same name gives the same value
      */
     public long pick(String name, long from, long to) {
         checkArgument(from <= to, "nothing to pick for %s from %s to %s", name, from, to);
@@ -194,7 +290,7 @@ public final class Sim {
     /**
      * Adds a machine for a program that is not on the class path.
      *
-     * @param programs finds its classes, such as {@link ProgramFiles}; give all runs the same one, since much is kept for it
+     * @param programs finds the classes, such as {@link ProgramFiles}. Pass the same loader in all runs, because its classes are cached.
      */
     public Machine machine(String name, ClassLoader programs) {
         Machine machine = machines().add(name, TestClasses.origin(programs));
@@ -232,9 +328,8 @@ public final class Sim {
     }
 
     /**
-     * Lets another thread of a machine go on wherever its program reads or writes a field, and not only where it locks, waits or uses what
-     * threads work together with. That finds races without any lock, and takes more time. It holds for machines added from now on; for
-     * code that a test hands to them, {@link dev.ariadne.sim.junit.SimTest#interleaveFields} does it.
+     * Lets the scheduler switch threads before every field access, which is slower and finds races in code without locks. It applies to machines
+     * that are added later. For test code on machines, use {@link dev.ariadne.sim.junit.SimTest#interleaveFields}.
      */
     public void interleaveFields() {
         machines().interleaveFields();
@@ -250,19 +345,18 @@ public final class Sim {
         return there;
     }
 
-    // What goes wrong.
+    // Faults.
 
     /**
-     * Draws faults within limits from now on for all processes there are, but for machines that run code of the test, and schedules them. Of
-     * kinds that damage disks, as {@link FaultLimits#upTo} has them too, they may take every copy there is, unless the {@link #nemesis} is
-     * given an atlas.
+     * Schedules random faults from now on for all processes, except machines that run test code. A requested kind that cannot occur causes a
+     * warning. Kinds that corrupt disks can destroy every copy of the data, unless the {@link #nemesis} has an atlas.
      */
     public void faults(FaultLimits limits) {
         if (limits.inOrder()) {
             nemesis.usual(LinkQuality.GOOD.withOrder());
         }
-        FaultLimits own = machines == null ? limits : limits.onMachines().focused(seed());
-        faults(FaultMix.draw(seed(), supervisor.exposed(), own, world.now()));
+        workload.startServers();
+        faults(nemesis.generate(limits, machines != null, this::warn));
     }
 
     /** Schedules faults, none of which may lie in the past. */
@@ -278,45 +372,82 @@ public final class Sim {
     }
 
     private void schedule(List<TimedFault> faults) {
+        addToPlan(faults);
+        nemesis.schedule(faults);
+    }
+
+    private void addToPlan(List<TimedFault> faults) {
         List<TimedFault> all = new ArrayList<>(plan.faults());
         all.addAll(faults);
         all.sort(Comparator.comparingLong(TimedFault::at));
         plan = plan.withFaults(all);
-        nemesis.schedule(faults);
     }
 
-    /** Ends all faults, as {@link Nemesis#heal} does, and lets no buggify point fire from now on. */
+    FaultWindow openWindow(Faults faults, List<Machine> clients, BooleanSupplier clientsAreActive) {
+        healed = false;
+        FaultWindow window = new FaultWindow(
+                world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
+        if (given == null) {
+            window.generateWhile(clientsAreActive);
+        } else if (!begun) {
+            window.replay(given.faults());
+        }
+        return window;
+    }
+
+    void closeWindow(FaultWindow window) {
+        begun = false;
+        endFaults(window::close);
+    }
+
+    /** Ends all faults, as {@link Nemesis#heal} does, and disables all buggify points. From now on, any process that is down is restarted. */
     public void heal() {
+        endFaults(nemesis::heal);
+    }
+
+    private void endFaults(Runnable end) {
         healed = true;
         world.trace().record(world.now(), "heal", 0, 0, 0, "all faults end");
-        nemesis.heal();
+        end.run();
         buggify.stop(world.now());
     }
 
-    // What must hold.
+    // Checks.
 
     /** Names statements that the run should reach; see {@link Checks#declare}. */
     public void declare(String... names) {
         checks.declare(names);
     }
 
-    /** States what holds whenever this is called. */
+    /** Fails the run unless the condition holds now. */
     public void always(String name, boolean condition, Supplier<String> detail) {
         checks.always(name, condition, detail);
         stopIfViolated();
     }
 
-    /** States what holds at some call in some run of a batch, so that one which never gets there is known. */
+    /** Declares that the condition should hold at least once in some seed. The summary lists conditions that never held. */
     public void sometimes(String name, boolean condition) {
         checks.sometimes(name, condition);
     }
 
+    /** Fails the run as soon as the condition is false after any event. The condition runs outside the machines and must not block. */
+    public void invariant(String name, BooleanSupplier condition) {
+        afterEveryEvent(() -> always(name, condition.getAsBoolean(), () -> "the invariant does not hold"));
+    }
+
     /**
-     * Goes on past violations whose name or detail contains this text, so that a bug which is known does not hide others. What {@link #fail}
-     * says ends the run all the same, but is no violation then.
+     * Ignores violations whose name or detail contains the text, so that a known bug does not hide others. An ignored {@link #fail} still ends
+     * the run.
      */
-    public void passOver(String text) {
+    public void ignoreViolation(String text) {
         checks.passOver(text);
+    }
+
+    /** @deprecated Use {@link #ignoreViolation}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void passOver(String text) {
+        ignoreViolation(text);
     }
 
     /** Runs a check after every event from now on. */
@@ -324,29 +455,54 @@ public final class Sim {
         world.afterEveryEvent(check);
     }
 
-    /** Ends the run with a violation. Never returns; declared to, so that one can throw it. */
+    /** Ends the run with a violation. It never returns; the return type lets callers write {@code throw sim.fail(...)}. */
     public Error fail(String why) {
         checks.violated("fail", why, new AssertionError(why));
         throw new Stopped(why);
     }
 
-    // Time.
-
-    /** Lets time pass. */
-    public void runFor(Duration time) {
-        run(null, time);
+    void violated(String name, String detail) {
+        checks.violated(name, detail, new AssertionError(detail));
     }
 
-    /** Lets time pass until a condition holds, which is asked after every event, or the time is up. Returns whether it holds. */
+    /** Records a violation, and returns the error that ends the run. */
+    Error stop(String name, String detail) {
+        violated(name, detail);
+        return new Stopped(detail);
+    }
+
+    // Time.
+
+    /** Advances simulated time. */
+    public void runFor(Duration time) {
+        advance(null, time);
+    }
+
+    /** Advances simulated time until a condition holds or the time is up, and returns whether it holds. It is checked after every event. */
     public boolean runUntil(BooleanSupplier condition, Duration atMost) {
-        return run(condition, atMost);
+        return advance(condition, atMost);
+    }
+
+    /**
+     * Advances simulated time until a condition holds. After the timeout, it fails with the state of each machine.
+     *
+     * @param description completes the phrase "waiting until"
+     */
+    public void await(String description, Duration timeout, BooleanSupplier condition) {
+        Waits.await(this, description, timeout, condition);
+    }
+
+    /** Advances simulated time until ordinary assertions pass, trying every 10 ms. After the timeout, it fails with their last message. */
+    public void eventually(Duration timeout, Runnable assertions) {
+        Waits.eventually(this, timeout, assertions);
     }
 
     /** @param condition null for none */
-    private boolean run(@Nullable BooleanSupplier condition, Duration time) {
-        checkState(!running, "a run cannot be begun by one of its own events");
+    private boolean advance(@Nullable BooleanSupplier condition, Duration time) {
+        checkState(!running, "Only the test method can advance simulated time. Code on a machine waits with Thread.sleep, and callbacks must not wait.");
         checkArgument(!time.isNegative(), "time cannot run backwards by %s", time);
         long wanted = Math.addExact(world.now(), time.toNanos());
+        workload.startServers();
         if (machines != null) {
             TestClasses.awaitRealThreads();
         }
@@ -371,10 +527,10 @@ public final class Sim {
     }
 
     private void overBudget(String what) {
-        checks.violated("Budget", what, new AssertionError(what));
+        violated("Budget", what);
     }
 
-    /** Inside an event the violation is left for the run to find, because whatever code threw it might catch. */
+    /** Does not throw inside an event, where the program might catch the error. The event loop notices the violation instead. */
     private void stopIfViolated() {
         Violation violation = checks.violation();
         if (!running && violation != null) {
@@ -382,19 +538,19 @@ public final class Sim {
         }
     }
 
-    /** Does something after so much more time, as an event of its own: a step of a script, beside whatever faults do. */
+    /** Schedules an action, such as a scripted fault, after the given simulated time. */
     public void after(Duration time, Runnable step) {
         world.schedule(Math.addExact(world.now(), time.toNanos()), step);
     }
 
-    /** Does something once the run is over, however it ends; what was added last comes first. */
+    /** Registers an action for the end of the run, whether it passes or fails. Actions run in reverse order of registration. */
     public void atEnd(Runnable action) {
         atEnd.push(action);
     }
 
-    // What is told of a run.
+    // Results.
 
-    /** Adds a line to the story, and to what is shown with a failure. */
+    /** Adds a line to the trace and to the failure report. */
     public void note(String text) {
         notes.add(String.format(
                 Locale.ROOT, "%,d.%03d ms  %s", world.now() / 1_000_000, world.now() / 1_000 % 1_000, text));
@@ -402,16 +558,16 @@ public final class Sim {
     }
 
     /**
-     * Keeps something to be looked at after a failure, such as a history of operations.
+     * Saves a text, such as a history of operations, in a file next to the failure report.
      *
-     * @param name ends the name of the file
-     * @param text asked for at the end of the run, if at all
+     * @param name the suffix of the file's name
+     * @param text is called at the end of the run, and only if the file is written
      */
     public void attach(String name, Supplier<String> text) {
         attachments.put(name, text);
     }
 
-    /** What is checked in this run, and what was reached. */
+    /** Returns the checks of this run, with the number of times that each was reached. */
     public Checks checks() {
         return checks;
     }
@@ -420,19 +576,34 @@ public final class Sim {
         return buggify;
     }
 
-    /** The first thing that went wrong; null if nothing did. */
+    /** Returns the first violation, or null if there is none. */
     public @Nullable Violation violation() {
         return checks.violation();
     }
 
-    /** Shows a plan that was drawn and is carried out elsewhere as what the seed drew. */
+    /** Replaces the reported plan, for a simulation that generates and injects its own faults. */
     public void planned(Plan drawn) {
         plan = drawn;
     }
 
-    /** What the seed drew: the picks as knobs, and the faults. */
+    /** Returns the plan of this run: its picks as knobs, and its faults. */
     public Plan plan() {
         return plan;
+    }
+
+    /** Returns how many generated faults had an effect, for each requested kind. All counts are zero in the replay of a plan. */
+    public SortedMap<String, Long> faultCounts() {
+        return nemesis.countsByKind();
+    }
+
+    /** Returns whether the test has called {@link #run(Faults)}, so that it is meaningless if no fault ever happens. */
+    public boolean requiresFaults() {
+        return workload.requiresFaults();
+    }
+
+    /** Returns how many requests the clients have sent, and how many of their {@linkplain Client#attempt attempts} completed or failed. */
+    public SortedMap<String, Long> operationCounts() {
+        return workload.operationCounts();
     }
 
     public List<String> notes() {

@@ -10,18 +10,26 @@ import dev.ariadne.sim.process.SupervisorListener;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
- * Takes what a process did not catch for a violation. A process may halt, and while there are faults it may fail to boot over its
- * disk; nothing else is for it to throw.
+ * Reports an uncaught exception in a process as a violation. A process may halt, and while faults are active, its boot may fail with an
+ * {@code IOException}.
  */
 final class Uncaught implements SupervisorListener {
     private final Checks checks;
     private final BooleanSupplier healed;
+    private final IntConsumer onExit;
 
-    Uncaught(Checks checks, BooleanSupplier healed) {
+    Uncaught(Checks checks, BooleanSupplier healed, IntConsumer onExit) {
         this.checks = checks;
         this.healed = healed;
+        this.onExit = onExit;
+    }
+
+    @Override
+    public void halted(SimProcess process, String reason) {
+        onExit.accept(process.id());
     }
 
     @Override

@@ -49,6 +49,10 @@ public final class UnfinishedWork {
         if (!pending.isEmpty()) {
             sim.warn(neverStarted(pending));
         }
+        String unstarted = sim.workload().unstartedClients();
+        if (unstarted != null && sim.violation() == null) {
+            sim.warn(unstarted);
+        }
         for (String name : TestClasses.activeRealThreads()) {
             sim.warn("The thread " + name + " runs in real time, because the test started it outside a machine."
                     + " Start it inside Machine.run to simulate it.");
@@ -56,11 +60,15 @@ public final class UnfinishedWork {
     }
 
     private static void check(Sim sim) {
+        String unstarted = sim.workload().unstartedClients();
+        if (unstarted != null) {
+            sim.violated("Client never started", unstarted);
+            return;
+        }
         List<Machine> pending = pending(sim);
         if (!pending.isEmpty() && sim.violation() == null) {
             if (!sim.runUntil(() -> pending.stream().noneMatch(CodeProgress::isUnfinished), GRACE)) {
-                String detail = neverStarted(pending);
-                sim.checks().violated("NeverStarted", detail, new AssertionError(detail));
+                sim.violated("NeverStarted", neverStarted(pending));
                 return;
             }
             sim.runFor(GRACE); // delivers an exception that the code has thrown

@@ -60,11 +60,16 @@ interface Body {
     /** Code of the test, which stays with its classes. */
     record Code(Task task, ProgramSpace space) implements Body {
         static Code of(Task task) {
-            if (task.getClass().getClassLoader() instanceof ProgramSpace space) {
+            return of(task, task);
+        }
+
+        /** Runs a task with the classes of the test code that it wraps. */
+        static Code of(Task task, Object testCode) {
+            if (testCode.getClass().getClassLoader() instanceof ProgramSpace space) {
                 return new Code(task, space);
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
-                    + task.getClass().getName() + " was loaded outside of one; start a program with main instead");
+                    + testCode.getClass().getName() + " was loaded outside of one; start a program with main instead");
         }
 
         @Override

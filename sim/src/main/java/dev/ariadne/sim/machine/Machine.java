@@ -11,25 +11,35 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated machine: an address, a name, a disk and a clock, on which an unmodified program runs. Its threads, sockets and files are
- * those of the simulation, and whatever goes wrong there happens to it.
- *
- * <p>Its number is that of its process, by which faults name it.
+ * A simulated computer that runs an unmodified program. It has a name, an address, a disk and a clock, and the program's threads, sockets and
+ * files are simulated.
  */
 public final class Machine {
+    /** The status of a process that was killed by SIGKILL. */
+    private static final int KILLED = 137;
+
     private final Machines machines;
     private final int id;
     private final String name;
     private final Map<String, String> environment = new TreeMap<>();
     private final Map<String, String> properties = new TreeMap<>();
+    private final MachineLog log = new MachineLog();
     private Consumer<String> reader = line -> {};
     private final List<String> allowedNativeCode = new ArrayList<>();
     private @Nullable Body body;
+
+    /** Null unless the test has declared this machine a server. */
+    private @Nullable Server server;
+
+    /** The incarnation that the test has stopped, which only the test may replace. */
+    private int heldIncarnation = -1;
 
     /** The first failure of a process of this machine that has not ended the run yet. */
     private @Nullable MachineFailure unreported;
@@ -40,12 +50,12 @@ public final class Machine {
         this.name = name;
     }
 
-    /** The number of its process. */
+    /** Returns the number by which plans refer to this machine. */
     public int id() {
         return id;
     }
 
-    /** The name by which programs find it, beside its address. */
+    /** Returns the host name. */
     public String name() {
         return name;
     }
@@ -55,9 +65,9 @@ public final class Machine {
         return machines.names().namedAddress(id);
     }
 
-    // What runs on it.
+    // The program.
 
-    /** Sets a variable of the environment, from the next start on. */
+    /** Sets an environment variable, from the next start on. */
     public Machine environment(String variable, String value) {
         environment.put(variable, value);
         return this;
@@ -81,22 +91,23 @@ public final class Machine {
         return this;
     }
 
-    /** Hears every line that its programs print from now on, as an operator reads their log. */
+    /** Passes each line that the program prints from now on to the given reader, which replaces any earlier one. */
     public Machine onPrint(Consumer<String> reader) {
         this.reader = reader;
         return this;
     }
 
-    /** Starts a program by the name of its class, now and after every restart. */
+    /** Starts a program by the name of its main class, now and after every restart. */
     public void main(String className, String... arguments) {
-        start(new Body.Main(className, List.of(arguments)));
+        install(new Body.Main(className, List.of(arguments)));
+        start();
     }
 
     /**
-     * Runs code of the test, now and after every restart. Whatever it or a thread of it does not catch is a violation. Faults that are drawn
-     * leave the machine alone: it is the test's own hand.
+     * Runs test code, now and after every restart. An uncaught exception in any of its threads fails the run. The faults of {@code Sim.faults}
+     * never target this machine.
      *
-     * @throws IllegalStateException outside of a {@code @SimTest}, which alone loads its class in such a way that machines can run it
+     * @throws IllegalStateException outside a {@code @SimTest}, which loads the test's classes so that machines can run them
      */
     public void run(Task task) {
         run(Body.Code.of(task));
@@ -104,23 +115,82 @@ public final class Machine {
 
     void run(Body.Code code) {
         machines.supervisor().spare(id);
-        start(code);
+        install(code);
+        start();
     }
 
-    private void start(Body runs) {
+    /** Sets the program without starting it. */
+    void install(Body program) {
         checkState(body == null, "machine %s has something to run already; stop it and start it again", name);
-        body = runs;
-        machines.supervisor().start(id);
+        body = program;
     }
 
-    // What a test does to it, beside what faults do.
+    // Servers.
 
-    /** Whether its process runs, or is on its way up. */
+    /** Declares that the server is ready when other machines can reach it on a TCP or UDP port. All declared conditions must hold. */
+    public Machine readyOnPort(int port) {
+        return readyWhen(new Readiness.Port(checkPort(port)));
+    }
+
+    /** Declares that the server is ready when its current process has printed a line that contains the text. */
+    public Machine readyOnLog(String text) {
+        return readyWhen(new Readiness.Log(Pattern.compile(text, Pattern.LITERAL)));
+    }
+
+    /** Declares that the server is ready when its current process has printed a line in which the pattern is found. */
+    public Machine readyOnLog(Pattern pattern) {
+        return readyWhen(new Readiness.Log(pattern));
+    }
+
+    /** Declares that the server is ready when a plain HTTP GET request for the path returns a status from 200 to 299. */
+    public Machine readyOnHttp(int port, String path) {
+        checkArgument(path.matches("/[!-~]*"), "The path '%s' must start with '/' and must be URL-encoded.", path);
+        return readyWhen(new Readiness.Http(checkPort(port), path));
+    }
+
+    private Machine readyWhen(Readiness condition) {
+        asServer().conditions.add(condition);
+        return this;
+    }
+
+    private static int checkPort(int port) {
+        checkArgument(port > 0 && port <= 65_535, "A port must be between 1 and 65535, but is %s.", port);
+        return port;
+    }
+
+    /**
+     * Runs a program once on this machine before the server first starts, for example to format its storage. The run fails unless the program
+     * exits with status 0. Everything that it wrote is then made durable.
+     */
+    public Machine setup(Class<?> mainClass, String... arguments) {
+        return setup(new Body.Main(mainClass.getName(), List.of(arguments)));
+    }
+
+    /** Runs test code once on this machine before the server first starts; see {@link #setup(Class, String...)}. */
+    public Machine setup(Task code) {
+        return setup(Body.Code.of(code));
+    }
+
+    private Machine setup(Body step) {
+        checkState(incarnation() == 0, "The machine %s has already started. Call setup() before it starts.", name);
+        asServer().setup.add(step);
+        return this;
+    }
+
+    /** Fails the run if the program exits by itself. Without this call, a server that exits is restarted after a second, with a warning. */
+    public Machine mustStayUp() {
+        asServer().mustStayUp = true;
+        return this;
+    }
+
+    // Scripted faults.
+
+    /** Returns whether the process is running or starting. */
     public boolean isUp() {
         return process().state() != SimProcess.State.DOWN;
     }
 
-    /** Starts its program again. Without effect if it runs. */
+    /** Starts the program, unless it is running. */
     public void start() {
         checkState(body != null, "machine %s has nothing to run", name);
         if (!isUp()) {
@@ -128,22 +198,25 @@ public final class Machine {
         }
     }
 
-    /** Asks its program to end, as the operating system does at an orderly stop: shutdown hooks run. */
+    /** Begins a graceful shutdown, as SIGTERM does: shutdown hooks run. */
     public void stop() {
+        heldIncarnation = incarnation();
         machines.supervisor().stop(id);
     }
 
-    /** Kills its process: nothing runs any more, but what was written is there. */
+    /** Kills the process, as SIGKILL does. Everything that it has written survives. */
     public void kill() {
+        heldIncarnation = incarnation();
         machines.supervisor().crash(id, Crash.PROCESS_KILL);
     }
 
-    /** Takes its power away, and with it what was not synced. */
+    /** Cuts the power: the process ends, and unsynced data may be lost. */
     public void powerOff() {
+        heldIncarnation = incarnation();
         machines.supervisor().crash(id, Crash.POWER_FAILURE);
     }
 
-    /** Cuts it off from another machine, both ways, until it is {@linkplain #reconnect reconnected}. */
+    /** Drops all traffic to and from another machine until {@link #reconnect} is called. */
     public void disconnect(Machine other) {
         machines.network().cut(id, other.id);
         machines.network().cut(other.id, id);
@@ -154,7 +227,7 @@ public final class Machine {
         machines.network().mend(other.id, id);
     }
 
-    /** Stops its process for a while, as a long collection of garbage does. */
+    /** Suspends the process for the given time, as a long garbage collection does. */
     public void pause(Duration time) {
         machines.supervisor().pause(id);
         machines.world()
@@ -163,57 +236,109 @@ public final class Machine {
                         () -> machines.supervisor().resume(id));
     }
 
-    /**
-     * Sets its wall clock forward, or back by a negative time, as an operator or a time server does. What it measures and waits for goes by the
-     * monotonic clock, which does not notice.
-     */
+    /** Moves the wall clock forward, or back by a negative time. The monotonic clock and timeouts are not affected. */
     public void setClock(Duration by) {
         machines.supervisor().setWallClock(id, by.toNanos());
     }
 
-    /** Lets both its clocks run so many millionths too fast from now on, or too slow if negative; 0 sets their speed right. */
+    /** Makes both clocks run fast by the given parts per million, or slow if negative. Zero restores their speed. */
     public void drift(long ppm) {
         machines.supervisor().drift(id, ppm);
     }
 
-    // Its files.
+    // Results.
 
-    /** Writes a file, with the directories on the way to it, durably and at once. */
+    /** Returns what all processes of this machine have printed to standard output and standard error, up to the last 8 MB. */
+    public String log() {
+        return log.text();
+    }
+
+    /** Returns the exit status of the last process, or 137 if it was killed. It is empty while the process runs, and before the first start. */
+    public OptionalInt exitStatus() {
+        MachineProcess last = machines.lastProcess(id);
+        return last == null || isUp()
+                ? OptionalInt.empty()
+                : OptionalInt.of(last.exitStatus().orElse(KILLED));
+    }
+
+    // Files. These calls take no simulated time.
+
+    /** Writes a file durably, and creates its parent directories. */
     public void write(String path, String text) {
         machines.files(id).write(path, text);
     }
 
-    /** Reads a file as the program would find it. */
+    /** Reads a UTF-8 file as the program would see it. */
     public String read(String path) {
-        return machines.files(id).read(path);
+        return inspect(path).read(path);
     }
 
-    /** As {@link #read}, for a file that is no text. */
+    /** Reads a binary file as the program would see it. */
     public byte[] readBytes(String path) {
-        return machines.files(id).readBytes(path);
+        return inspect(path).readBytes(path);
     }
 
-    /** The names in a directory, in ascending order. */
+    /** Returns the names in a directory, in ascending order. */
     public List<String> list(String directory) {
-        return machines.files(id).list(directory);
+        return inspect(directory).list(directory);
     }
 
-    /** Deletes a file, or a directory with all that is in it, durably and at once. Without effect if there is none. */
+    /** Traces the test's interest in a path, which helps the failure report to rank lost writes. */
+    private TestFiles inspect(String path) {
+        machines.world().trace().tell(machines.world().now(), "inspect", id, id, path);
+        return machines.files(id);
+    }
+
+    /** Durably deletes a file or a whole directory, if it exists. */
     public void delete(String path) {
         machines.files(id).delete(path);
     }
 
-    // What its processes ask.
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    // For the rest of this package.
 
     SimProcess process() {
         return machines.supervisor().process(id);
+    }
+
+    int incarnation() {
+        return process().incarnations();
+    }
+
+    /** Returns whether the test has stopped the machine and has not started it again. */
+    boolean isHeldDown() {
+        return heldIncarnation == incarnation();
     }
 
     Machines machines() {
         return machines;
     }
 
+    Server asServer() {
+        if (server == null) {
+            server = new Server(this);
+        }
+        return server;
+    }
+
+    @Nullable
+    Server server() {
+        return server;
+    }
+
+    List<String> lastLogLines(int count) {
+        return log.tail(count);
+    }
+
+    /** Returns what the next or current process runs: a setup step, or else the program. */
     Body body() {
+        if (server != null && !server.setup.isEmpty()) {
+            return server.setup.element();
+        }
         Body runs = body;
         checkState(runs != null, "machine %s has nothing to run", name);
         return runs;
@@ -239,6 +364,10 @@ public final class Machine {
     }
 
     void printed(String line) {
+        log.add(line);
+        if (server != null) {
+            server.conditions.forEach(condition -> condition.printed(this, line));
+        }
         reader.accept(line);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The machines of one run, and what they share. */
 public final class Machines {
@@ -39,6 +40,7 @@ public final class Machines {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean interleavesFields;
+    private @Nullable HttpProbe probe;
 
     public Machines(World world, Supervisor supervisor, SimNetwork network) {
         this.world = world;
@@ -65,8 +67,7 @@ public final class Machines {
      * @param classes finds those of whatever runs on it
      */
     public Machine add(String name, ClassLoader classes) {
-        int id = 1
-                + supervisor.processes().stream().mapToInt(SimProcess::id).max().orElse(0);
+        int id = nextId();
         names.add(id, name);
         world.trace().name(id, name);
         Machine machine = new Machine(this, id, name);
@@ -74,6 +75,10 @@ public final class Machines {
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
         return machine;
+    }
+
+    private int nextId() {
+        return 1 + supervisor.processes().stream().mapToInt(SimProcess::id).max().orElse(0);
     }
 
     /**
@@ -116,6 +121,19 @@ public final class Machines {
     /** Records something that the user should know but that does not fail the run. Warnings do not affect the run's hash. */
     void warn(String warning) {
         warnings.add(warning);
+    }
+
+    @Nullable
+    MachineProcess lastProcess(int id) {
+        MachineProgram program = programs.get(id);
+        return program == null ? null : program.last();
+    }
+
+    HttpProbe probe() {
+        if (probe == null) {
+            probe = new HttpProbe(world, supervisor, nextId());
+        }
+        return probe;
     }
 
     TestFiles files(int id) {

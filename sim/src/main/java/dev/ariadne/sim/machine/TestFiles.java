@@ -57,6 +57,24 @@ final class TestFiles {
         });
     }
 
+    /** Makes all files and directories durable. */
+    void syncAll() {
+        disk.aside(() -> syncTree(Path.of("/")));
+    }
+
+    private Path syncTree(Path path) throws IOException {
+        Kind kind = tree.attributes(path.toString(), false).kind();
+        if (kind == Kind.DIRECTORY) {
+            for (String name : tree.list(path.toString())) {
+                syncTree(path.resolve(name));
+            }
+        }
+        if (kind == Kind.DIRECTORY || kind == Kind.FILE) {
+            tree.open(path.toString(), 0).sync();
+        }
+        return path;
+    }
+
     private void deleteAll(Path file) throws IOException {
         try {
             if (tree.attributes(file.toString(), false).kind() == Kind.DIRECTORY) {

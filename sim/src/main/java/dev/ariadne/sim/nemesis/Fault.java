@@ -298,6 +298,15 @@ public sealed interface Fault {
         }
     }
 
+    /** A fault that the test has defined with {@link Faults#plus}. */
+    record Custom(String name, int node, long nanos) implements Fault {
+        public Custom {
+            Plan.checkWord(name);
+            checkNode(node);
+            checkNanos(nanos);
+        }
+    }
+
     /** One direction between two nodes. */
     record Direction(int from, int to) {
         public Direction {

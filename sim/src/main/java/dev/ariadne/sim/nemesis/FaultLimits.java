@@ -125,6 +125,11 @@ public record FaultLimits(
         return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000);
     }
 
+    /** Returns whether the test has named its own kinds. */
+    boolean hasChosenKinds() {
+        return !kinds.equals(USUAL);
+    }
+
     /** The usual limits with wall clocks that are set, orderly stops, late starts and long hangs too; others as they are. */
     public FaultLimits onMachines() {
         return kinds.equals(USUAL)

@@ -11,6 +11,9 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the faults of a run from its seed. In a swarm each run has only some of the kinds, each as frequent as it happens: a mix of
@@ -44,14 +47,24 @@ public final class FaultMix {
     /** Hangs last up to 2 to the power of less than this times the longest outage. */
     private static final int HANG_OUTAGES_LOG = 4;
 
+    /** Outages are the longest one divided by 2^n, for a random n below this number. */
+    private static final int OUTAGE_OCTAVES = 10;
+
     private final List<Integer> nodes;
+
+    /** The nodes that can be at the other end of a faulty link. */
+    private final List<Integer> peers;
+
     private final FaultLimits limits;
+    private final int outageOctaves;
 
     /** No fault begins before. */
     private final long from;
 
-    private FaultMix(List<Integer> nodes, FaultLimits limits, long from) {
+    private FaultMix(List<Integer> nodes, List<Integer> peers, FaultLimits limits, int outageOctaves, long from) {
         this.nodes = nodes;
+        this.peers = peers;
+        this.outageOctaves = outageOctaves;
         this.limits = limits;
         this.from = from;
     }
@@ -67,47 +80,80 @@ public final class FaultMix {
      * @throws IllegalArgumentException if the limits end before that
      */
     public static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits limits, long from) {
+        return draw(seed, nodes, limits, from, (kind, lines) -> {});
+    }
+
+    /** @param listener receives the plan lines of each generated fault */
+    static List<TimedFault> draw(
+            long seed,
+            List<Integer> nodes,
+            FaultLimits limits,
+            long from,
+            BiConsumer<FaultKind, List<TimedFault>> listener) {
         checkArgument(!nodes.isEmpty(), "there are no nodes");
         checkArgument(
                 from <= limits.untilNanos(),
-                "faults are to begin until %s ms of the world, and it is %s ms already",
+                "The fault window ends at %s ms, but simulated time is already %s ms. upTo() takes an absolute time.",
                 limits.untilNanos() / 1_000_000,
                 from / 1_000_000);
-        FaultMix mix = new FaultMix(List.copyOf(nodes), limits, from);
+        FaultMix mix = new FaultMix(nodes, nodes, limits, OUTAGE_OCTAVES, from);
         List<TimedFault> faults = new ArrayList<>();
         for (FaultKind kind : limits.kinds()) {
             String label = "mix." + kind.name();
-            mix.draw(kind, from == 0 ? Draws.of(seed, label) : Draws.of(seed, label, from), faults);
+            mix.draw(kind, from == 0 ? Draws.of(seed, label) : Draws.of(seed, label, from), lines -> {
+                faults.addAll(lines);
+                listener.accept(kind, lines);
+            });
         }
         faults.sort(Comparator.comparingLong(TimedFault::at));
         return faults;
     }
 
-    private void draw(FaultKind kind, Draws draws, List<TimedFault> faults) {
-        boolean impossible = (nodes.size() < 2 && NEED_TWO.contains(kind))
-                || (kind == FaultKind.ISOLATION && limits.targets().isEmpty());
+    /** Returns the plan lines of one fault that lasts exactly the longest outage of the limits. */
+    static List<TimedFault> single(
+            FaultKind kind, List<Integer> nodes, List<Integer> peers, FaultLimits limits, long at, Draws draws) {
+        return new FaultMix(nodes, peers, limits, 1, at).generate(kind, at, draws);
+    }
+
+    static boolean needsTwoNodes(FaultKind kind) {
+        return NEED_TWO.contains(kind);
+    }
+
+    /** Returns why {@link #draw} skips a kind, or null if the kind can occur. */
+    static @Nullable String obstacle(FaultKind kind, List<Integer> nodes, FaultLimits limits, long from) {
+        if (nodes.size() < 2 && needsTwoNodes(kind)) {
+            return "it needs two nodes, and sim.faults exempts clients. sim.run(Faults.of(...)) includes their links.";
+        } else if (kind == FaultKind.ISOLATION && limits.targets().isEmpty()) {
+            return "it needs FaultLimits.withTargets.";
+        } else if (kind == FaultKind.LATE_START && from > 0) {
+            return "the nodes have already started.";
+        }
+        return null;
+    }
+
+    private void draw(FaultKind kind, Draws draws, Consumer<List<TimedFault>> sink) {
+        boolean impossible = obstacle(kind, nodes, limits, from) != null;
         boolean leftOut = draws.nextBoolean() && limits.leavesOut();
         if (impossible || leftOut) {
             return;
         }
         if (kind == FaultKind.STOP) {
-            faults.addAll(Absences.stops(nodes, limits, from, draws));
+            Absences.stops(nodes, limits, from, draws).forEach(stop -> sink.accept(List.of(stop)));
             return;
         } else if (kind == FaultKind.LATE_START) {
-            if (from == 0) { // or all have long been up
-                faults.addAll(Absences.lateStarts(nodes, limits, draws));
-            }
+            sink.accept(Absences.lateStarts(nodes, limits, draws));
             return;
         }
         long interval = draws.nextLong(limits.intervalMinNanos(), limits.intervalMaxNanos() + 1);
         for (long at = from + draws.nextLong(2 * interval);
                 at <= limits.untilNanos();
                 at += 1 + draws.nextLong(2 * interval)) {
-            add(kind, at, draws, faults);
+            sink.accept(generate(kind, at, draws));
         }
     }
 
-    private void add(FaultKind kind, long at, Draws draws, List<TimedFault> faults) {
+    private List<TimedFault> generate(FaultKind kind, long at, Draws draws) {
+        List<TimedFault> faults = new ArrayList<>();
         int node = node(draws);
         long nanos = outage(draws);
         Fault fault = switch (kind) {
@@ -173,6 +219,7 @@ public final class FaultMix {
                     new Fault.Crash(node, crash(draws), outage(draws) / 4)));
             faults.add(new TimedFault(at + nanos + outage(draws), new Fault.Restart(node)));
         }
+        return faults;
     }
 
     private int node(Draws draws) {
@@ -180,20 +227,20 @@ public final class FaultMix {
     }
 
     private int other(int node, Draws draws) {
-        int shift = 1 + draws.nextInt(nodes.size() - 1);
-        return nodes.get((nodes.indexOf(node) + shift) % nodes.size());
+        int shift = 1 + draws.nextInt(peers.size() - 1);
+        return peers.get((peers.indexOf(node) + shift) % peers.size());
     }
 
     /** Short ones are more frequent than long ones. */
     private long outage(Draws draws) {
-        return limits.outageMaxNanos() >>> draws.nextInt(10);
+        return limits.outageMaxNanos() >>> draws.nextInt(outageOctaves);
     }
 
-    private static dev.ariadne.sim.disk.Crash crash(Draws draws) {
+    static dev.ariadne.sim.disk.Crash crash(Draws draws) {
         return draws.nextBoolean() ? dev.ariadne.sim.disk.Crash.POWER_FAILURE : dev.ariadne.sim.disk.Crash.PROCESS_KILL;
     }
 
-    private static Fault crashInCall(int node, long downNanos, Draws draws) {
+    static Fault crashInCall(int node, long downNanos, Draws draws) {
         DiskCall call = switch (draws.nextInt(4)) {
             case 0 -> DiskCall.WRITE;
             case 1 -> DiskCall.META;

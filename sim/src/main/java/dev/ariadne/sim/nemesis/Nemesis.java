@@ -7,9 +7,13 @@ import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the faults of a plan, each with its end, and makes everything well again when told to. */
@@ -24,6 +28,12 @@ public final class Nemesis {
     private final NetworkNemesis ofNetwork;
     private final DiskNemesis ofDisks;
     private final ProcessNemesis ofProcesses;
+    private final CustomNemesis custom;
+    private final FaultCounts counts = new FaultCounts();
+
+    /** The requested kind of each fault that {@link #generate} has returned. */
+    private final Map<TimedFault, String> kinds = new LinkedHashMap<>();
+
     private final List<FaultCase> cases = new ArrayList<>();
     private @Nullable FaultAtlas atlas;
 
@@ -39,6 +49,7 @@ public final class Nemesis {
         ofNetwork = new NetworkNemesis(agenda, network, this::nodes, () -> this.usual);
         ofDisks = new DiskNemesis(world, supervisor);
         ofProcesses = new ProcessNemesis(agenda, world, supervisor);
+        custom = new CustomNemesis(agenda);
         network.quality(usual);
     }
 
@@ -60,16 +71,46 @@ public final class Nemesis {
     }
 
     /**
+     * Returns the seed's faults for all exposed processes from now on, without scheduling them.
+     *
+     * @param warnings receives a message for each kind that the test has named and that cannot occur
+     */
+    public List<TimedFault> generate(FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
+        FaultLimits possible = onMachines ? limits.onMachines() : limits;
+        for (FaultKind kind : possible.kinds()) {
+            String obstacle = FaultMix.obstacle(kind, nodes(), limits, world.now());
+            if (obstacle == null || limits.hasChosenKinds()) {
+                counts.request(kind.name());
+            }
+            if (obstacle != null && limits.hasChosenKinds()) {
+                warnings.accept("The fault kind " + kind + " never occurs in this test: " + obstacle);
+            }
+        }
+        return FaultMix.draw(
+                world.seed(),
+                nodes(),
+                onMachines ? possible.focused(world.seed()) : possible,
+                world.now(),
+                (kind, lines) -> kinds.put(FaultCounts.principal(kind.name(), lines), kind.name()));
+    }
+
+    /**
      * Schedules faults, none of which may lie in the past. Their processes must have been added. Faults of disks are declared at
      * once, because a job may run ahead of the world.
      */
     public void schedule(List<TimedFault> faults) {
-        for (TimedFault timed : faults) {
-            FaultCase it = new FaultCase(timed.fault());
-            cases.add(it);
-            boolean declared = ofDisks.declare(timed.at(), it) || ofProcesses.declare(timed.at(), it);
-            agenda.at(timed.at(), () -> begin(it, declared));
+        faults.forEach(timed -> schedule(kinds.remove(timed), timed));
+    }
+
+    /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
+    void schedule(@Nullable String kind, TimedFault timed) {
+        FaultCase it = new FaultCase(timed.fault());
+        cases.add(it);
+        if (kind != null) {
+            counts.add(kind, it);
         }
+        boolean declared = ofDisks.declare(timed.at(), it) || ofProcesses.declare(timed.at(), it);
+        agenda.at(timed.at(), () -> begin(it, declared));
     }
 
     private void begin(FaultCase it, boolean declared) {
@@ -82,7 +123,7 @@ public final class Nemesis {
             return;
         }
         it.begin();
-        if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it)) {
+        if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it) && !custom.begin(it)) {
             throw new AssertionError(it.fault);
         }
     }
@@ -102,9 +143,19 @@ public final class Nemesis {
      * paused, cut off or slow remains so.
      */
     public void healWithin(List<Integer> core) {
-        List<Integer> outside =
-                nodes().stream().filter(id -> !core.contains(id)).toList();
+        end(core, nodes().stream().filter(id -> !core.contains(id)).toList());
+        keepUp(core);
+    }
+
+    /** Ends the faults of a {@link FaultWindow} and restarts its servers once. Unlike {@link #heal}, it lets the test stop servers later. */
+    void endFaults(List<Integer> servers, List<Integer> clients) {
+        end(Stream.concat(servers.stream(), clients.stream()).toList(), List.of());
+        servers.forEach(ofProcesses::restart);
+    }
+
+    private void end(List<Integer> core, List<Integer> outside) {
         agenda.drop();
+        custom.endAll();
         cases.forEach(FaultCase::close);
         network.restore(end -> !outside.contains(end), usual);
         outside.forEach(id -> supervisor.process(id).disk().faults().freeze());
@@ -112,7 +163,6 @@ public final class Nemesis {
             supervisor.process(id).disk().faults().clear();
             ofProcesses.heal(id);
         }
-        keepUp(core);
     }
 
     private void keepUp(List<Integer> core) {
@@ -127,6 +177,19 @@ public final class Nemesis {
             effects.merge(FaultText.kind(it.fault), it.effect(), Effect::plus);
         }
         return Collections.unmodifiableSortedMap(effects);
+    }
+
+    /** Returns how many generated faults had an effect, for each {@link FaultKind} and custom fault that the test has requested. */
+    public SortedMap<String, Long> countsByKind() {
+        return counts.byKind();
+    }
+
+    FaultCounts counts() {
+        return counts;
+    }
+
+    CustomNemesis custom() {
+        return custom;
     }
 
     private List<Integer> nodes() {

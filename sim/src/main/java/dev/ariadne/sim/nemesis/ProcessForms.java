@@ -103,7 +103,12 @@ final class ProcessForms {
                     "set-clock",
                     Fault.SetClock.class,
                     f -> new FaultFields().put("node", f.node()).put("by", f.nanos()),
-                    in -> new Fault.SetClock(in.number("node"), in.nanos("by"))));
+                    in -> new Fault.SetClock(in.number("node"), in.nanos("by"))),
+            new Form<>(
+                    "custom",
+                    Fault.Custom.class,
+                    f -> new FaultFields().put("name", f.name()).put("node", f.node()).put("for", f.nanos()),
+                    in -> new Fault.Custom(in.word("name"), in.number("node"), in.nanos("for"))));
 
     private ProcessForms() {}
 }

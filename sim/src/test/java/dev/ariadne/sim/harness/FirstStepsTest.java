@@ -41,7 +41,7 @@ class FirstStepsTest {
                 .violation();
         assertThat(violation).isNotNull();
         assertThat(violation.detail())
-                .isEqualTo("faults are to begin until 2000 ms of the world, and it is 5000 ms already");
+                .isEqualTo("The fault window ends at 2000 ms, but simulated time is already 5000 ms. upTo() takes an absolute time.");
     }
 
     @Test

@@ -142,7 +142,7 @@ class PlayTest {
     void a_run_goes_past_what_is_known() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
-            sim.passOver("a hole");
+            sim.ignoreViolation("a hole");
             sim.always("log", false, () -> "there is a hole at 3");
             after.add("came here");
             sim.always("log", false, () -> "it is empty");
@@ -157,7 +157,7 @@ class PlayTest {
     void a_run_that_fails_over_something_known_ends_without_a_violation() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
-            sim.passOver("a hole");
+            sim.ignoreViolation("a hole");
             after.add("came here");
             throw sim.fail("a hole");
         });

@@ -36,6 +36,7 @@ class FaultMixTest {
         }
         assertThat(drawn)
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
+                        .filter(type -> type != Fault.Custom.class) // only a test can define these
                         .map(Class::getSimpleName)
                         .sorted()
                         .toList());

@@ -65,6 +65,7 @@ class PlanTextTest {
             new Fault.Drift(0, -1_000_000, 13),
             new Fault.SkipClock(2, Long.MAX_VALUE),
             new Fault.SetClock(2, -14),
+            new Fault.Custom("evict-cache", 1, 16),
             new Fault.Stop(1, 14),
             new Fault.StopTarget("leader", 15));
 

@@ -1,0 +1,118 @@
+package dev.ariadne.sim.harness;
+
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The view that client code has of itself. Call its methods only from that code. */
+public final class Client {
+    private static final long FIRST_PAUSE_MILLIS = 20;
+    private static final long PAUSE_MAX_MILLIS = 500;
+
+    private final int id;
+    private final Machine machine;
+    private final BooleanSupplier faultsAreActive;
+    private boolean isFinished;
+    private long succeeded;
+    private long failed;
+    private long pauseMillis = FIRST_PAUSE_MILLIS;
+
+    /** The exception of the last operation, or null if that operation succeeded. */
+    private @Nullable Exception lastFailure;
+
+    /** Ordinary blocking code that runs on a client's machine. */
+    @FunctionalInterface
+    public interface Code {
+        void run(Client client) throws Exception;
+    }
+
+    Client(int id, Machine machine, BooleanSupplier faultsAreActive) {
+        this.id = id;
+        this.machine = machine;
+        this.faultsAreActive = faultsAreActive;
+    }
+
+    /** Returns this client's number. The clients of a run are numbered from 1, in the order in which the test added them. */
+    public int id() {
+        return id;
+    }
+
+    /** Returns the host name of this client's machine. */
+    public String name() {
+        return machine.name();
+    }
+
+    /** Returns whether faults can still begin. A loop on this condition keeps the client working for the whole fault window. */
+    public boolean faultsAreActive() {
+        return faultsAreActive.getAsBoolean();
+    }
+
+    /**
+     * Runs an operation once, and returns whether it completed. After an exception, which goes to the client's log, it pauses for 20 to 500 ms,
+     * so that a loop does not use up all its operations during one outage. The operation may have taken effect although it failed.
+     */
+    public boolean attempt(Task operation) throws InterruptedException {
+        try {
+            operation.run();
+            succeeded++;
+            lastFailure = null;
+            pauseMillis = FIRST_PAUSE_MILLIS;
+            return true;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            failed++;
+            lastFailure = e;
+            System.err.println("operation failed: " + e);
+            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            pauseMillis = Math.min(2 * pauseMillis, PAUSE_MAX_MILLIS);
+            return false;
+        }
+    }
+
+    /** {@linkplain #attempt Attempts} an operation until it completes. */
+    public void retry(Task operation) throws InterruptedException {
+        boolean isDone;
+        do {
+            isDone = attempt(operation);
+        } while (!isDone);
+    }
+
+    /** {@linkplain #attempt Attempts} an operation until it completes, and returns its result. */
+    public <T extends @Nullable Object> T retryAndGet(Callable<T> operation) throws InterruptedException {
+        List<T> result = new ArrayList<>();
+        retry(() -> result.add(operation.call()));
+        return result.get(0);
+    }
+
+    Machine machine() {
+        return machine;
+    }
+
+    void run(Code code) throws Exception {
+        code.run(this);
+        isFinished = true;
+    }
+
+    boolean isFinished() {
+        return isFinished;
+    }
+
+    long succeeded() {
+        return succeeded;
+    }
+
+    long failed() {
+        return failed;
+    }
+
+    @Nullable
+    Exception lastFailure() {
+        return lastFailure;
+    }
+}

@@ -1,0 +1,200 @@
+package dev.ariadne.sim.harness;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.FaultWindow;
+import dev.ariadne.sim.nemesis.Faults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The servers and clients of a run. It starts them in order, keeps faults going while clients work, and waits for both. */
+final class Workload {
+    private static final String TIMEOUT_REMEDY = "\nIf it only needs more time, raise the limit with sim.timeout.";
+
+    private final Sim sim;
+    private final List<Machine> unstartedServers = new ArrayList<>();
+    private final List<Client> clients = new ArrayList<>();
+    private final List<Client> unstartedClients = new ArrayList<>();
+    private Duration timeout = Duration.ofMinutes(2);
+    private @Nullable FaultWindow window;
+    private boolean clientsAreRunning;
+    private boolean awaitsServers;
+    private boolean requiresFaults;
+    private long requests;
+
+    Workload(Sim sim) {
+        this.sim = sim;
+    }
+
+    void timeout(Duration time) {
+        checkArgument(!time.isNegative() && !time.isZero(), "The timeout must be positive, but is %s.", time);
+        timeout = time;
+    }
+
+    Machine server(Machine machine, Class<?> mainClass, List<String> arguments) {
+        Services.installServer(machine, mainClass.getName(), arguments);
+        unstartedServers.add(machine);
+        return machine;
+    }
+
+    Cluster cluster(String name, int size, Class<?> mainClass, Function<Cluster.Node, List<String>> arguments) {
+        checkArgument(size >= 1, "The cluster %s needs at least one node, but its size is %s.", name, size);
+        List<Machine> machines = new ArrayList<>();
+        for (int index = 1; index <= size; index++) {
+            machines.add(sim.machine(name + index));
+        }
+        return new Cluster(machines).forEach(node -> server(node.machine(), mainClass, arguments.apply(node)));
+    }
+
+    /**
+     * Adds a client.
+     *
+     * @param name null for a numbered name
+     * @param testCode the object that the test passed, whose classes the client uses
+     */
+    Machine client(@Nullable String name, Client.Code code, Object testCode) {
+        int id = clients.size() + 1;
+        Machine machine = sim.machine(name == null ? "client" + id : name);
+        Client client = new Client(id, machine, () -> window != null);
+        Services.installClient(machine, () -> client.run(code), testCode);
+        clients.add(client);
+        if (clientsAreRunning) {
+            machine.start();
+        } else {
+            unstartedClients.add(client);
+        }
+        return machine;
+    }
+
+    /** Starts the servers that were added since simulated time last passed. */
+    void startServers() {
+        unstartedServers.forEach(Services::startFirstTime);
+        unstartedServers.clear();
+    }
+
+    void run(@Nullable Faults faults) {
+        awaitReady();
+        List<Machine> starting = unstartedClients.stream().map(Client::machine).toList();
+        boolean hasClients = !starting.isEmpty();
+        BooleanSupplier isActive = () -> !hasClients || !unfinished().isEmpty();
+        window = faults == null ? null : sim.openWindow(faults, starting, isActive);
+        unstartedClients.clear();
+        clientsAreRunning = true;
+        starting.forEach(Services::startFirstTime);
+        if (window != null) {
+            runUnderFaults(window, isActive);
+            awaitReady();
+        }
+        awaitClients(faults == null ? "" : " of the end of all faults");
+        clientsAreRunning = false;
+        awaitReady();
+    }
+
+    private void runUnderFaults(FaultWindow open, BooleanSupplier isActive) {
+        requiresFaults = true;
+        Waits.poll(sim, Duration.ofNanos(open.endNanos() - sim.world().now()), () -> !isActive.getAsBoolean());
+        window = null;
+        sim.closeWindow(open);
+        sim.added().forEach(Services::restartIfStopping);
+    }
+
+    void awaitReady() {
+        startServers();
+        awaitsServers = true;
+        boolean isReady = Waits.poll(sim, timeout, () -> notReady().isEmpty());
+        awaitsServers = false;
+        if (!isReady) {
+            List<Machine> late = notReady();
+            String reasons = late.stream()
+                    .map(machine -> machine.name() + " was not ready within " + Waits.seconds(timeout) + ": "
+                            + Services.whyNotReady(machine) + ".")
+                    .collect(Collectors.joining("\n"));
+            throw sim.stop("Server not ready", reasons + TIMEOUT_REMEDY + Services.lastLogLines(late.get(0)));
+        }
+    }
+
+    private List<Machine> notReady() {
+        return sim.added().stream()
+                .filter(machine -> Services.whyNotReady(machine) != null)
+                .toList();
+    }
+
+    private void awaitClients(String since) {
+        if (Waits.poll(sim, timeout, () -> unfinished().isEmpty())) {
+            return;
+        }
+        List<Client> late = unfinished();
+        List<Machine> machines = late.stream().map(Client::machine).toList();
+        Exception failure = late.get(0).lastFailure();
+        throw sim.stop(
+                "Client did not finish",
+                names(late) + " did not finish within " + Waits.seconds(timeout) + since + "."
+                        + Waits.states(machines)
+                        + (failure == null ? "" : "\nThe last operation of " + machines.get(0) + " failed with " + failure)
+                        + "\nA read without a timeout waits forever if its peer loses power." + TIMEOUT_REMEDY);
+    }
+
+    private List<Client> unfinished() {
+        return clients.stream()
+                .filter(client -> !client.isFinished() && !unstartedClients.contains(client))
+                .filter(client -> !Services.isHeldDown(client.machine()))
+                .toList();
+    }
+
+    /** Must be called when a process has exited. */
+    void exited(int id) {
+        for (Machine machine : sim.added()) {
+            String reason = machine.id() == id ? Services.exited(machine, awaitsServers) : null;
+            if (reason != null) {
+                sim.violated("Server exited", reason + Services.lastLogLines(machine));
+            }
+        }
+        for (Client client : unfinished()) {
+            if (client.machine().id() == id) {
+                sim.violated("Client did not finish", client.name() + " exited before its code returned.");
+            }
+        }
+    }
+
+    /** Must be called when test code on a machine sends a request. */
+    void requestSent() {
+        requests++;
+        if (window != null) {
+            window.requestSent();
+        }
+    }
+
+    /** Returns a message if the test has added clients and has not run them, or else null. */
+    @Nullable
+    String unstartedClients() {
+        return unstartedClients.isEmpty()
+                ? null
+                : "The code of " + names(unstartedClients) + " never ran. Call sim.run after adding clients.";
+    }
+
+    boolean requiresFaults() {
+        return requiresFaults;
+    }
+
+    SortedMap<String, Long> operationCounts() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        counts.put("client requests", requests);
+        counts.put("completed operations", clients.stream().mapToLong(Client::succeeded).sum());
+        counts.put("failed operations", clients.stream().mapToLong(Client::failed).sum());
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    private static String names(List<Client> some) {
+        return some.stream().map(Client::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.ariadne.sim.machine;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** Does for one machine what a service manager does: it runs the setup steps, tracks readiness, and restarts a program that exits. */
+final class Server {
+    private static final long RESTART_NANOS = 1_000_000_000;
+
+    /** A server that exits this often while the test waits for it fails the run. */
+    private static final int STARTS_MAX = 3;
+
+    private final Machine machine;
+    private final List<Readiness> byDefault = List.of(new Readiness.Started());
+    final List<Readiness> conditions = new ArrayList<>();
+
+    /** The setup steps that have not completed. The first may be running. */
+    final Queue<Body> setup = new ArrayDeque<>();
+
+    boolean mustStayUp;
+
+    private boolean hasBeenReady;
+    private int failedStarts;
+
+    Server(Machine machine) {
+        this.machine = machine;
+    }
+
+    /** Returns why the server is not ready, or null if it is. */
+    @Nullable
+    String whyNotReady() {
+        if (!setup.isEmpty()) {
+            return "its setup step " + setup.element().command().get(0) + " has not finished";
+        }
+        if (!(machine.process().booted() instanceof MachineProcess process)) {
+            return "its process is not running";
+        }
+        if (process.wasAskedToStop() || process.exitStatus().isPresent()) {
+            return "its process is shutting down";
+        }
+        List<String> missing = (conditions.isEmpty() ? byDefault : conditions)
+                .stream()
+                        .map(condition -> condition.missing(machine, process))
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
+        if (!missing.isEmpty()) {
+            return String.join(", and ", missing);
+        }
+        hasBeenReady = true;
+        failedStarts = 0;
+        return null;
+    }
+
+    /**
+     * Handles the exit of the machine's process.
+     *
+     * @param isAwaited whether the test is waiting for servers to become ready, so that no fault is in force
+     * @return the reason to fail the run, or null
+     */
+    @Nullable
+    String exited(MachineProcess process, boolean isAwaited) {
+        int status = process.exitStatus().orElse(1);
+        String exit = "exited with status " + status;
+        if (process.wasAskedToStop()) {
+            return null;
+        } else if (!setup.isEmpty()) {
+            return setupEnded(status, exit);
+        } else if (isAwaited && !hasBeenReady) {
+            return machine.name() + " " + exit + " before it was ready.";
+        } else if (mustStayUp) {
+            return machine.name() + " must stay up, but " + exit + ".";
+        } else if (isAwaited && ++failedStarts >= STARTS_MAX) {
+            return machine.name() + " cannot restart: it " + exit + ", " + STARTS_MAX + " times in a row.";
+        }
+        machine.machines().warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
+        startLater(RESTART_NANOS);
+        return null;
+    }
+
+    private @Nullable String setupEnded(int status, String exit) {
+        Body step = setup.element();
+        if (status != 0) {
+            return "The setup step " + step.command().get(0) + " of " + machine.name() + " " + exit + ".";
+        }
+        setup.remove();
+        machine.machines().files(machine.id()).syncAll();
+        startLater(0);
+        return null;
+    }
+
+    private void startLater(long nanos) {
+        int incarnation = machine.incarnation();
+        machine.machines().world().schedule(machine.machines().world().now() + nanos, () -> {
+            if (machine.incarnation() == incarnation && !machine.isHeldDown()) {
+                machine.start();
+            }
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package dev.ariadne.sim.machine;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the test harness access to the servers and clients on machines. This class is internal. */
+public final class Services {
+    private static final int LOG_LINES = 5;
+    private static final int LOG_LINE_CHARS_MAX = 200;
+
+    private Services() {}
+
+    /** Makes a machine a server for the given program, without starting it. */
+    public static void installServer(Machine machine, String mainClass, List<String> arguments) {
+        machine.install(new Body.Main(mainClass, List.copyOf(arguments)));
+        machine.asServer();
+    }
+
+    /** Makes a machine a client that runs a task around the given test code, without starting it. */
+    public static void installClient(Machine machine, Task task, Object testCode) {
+        machine.install(Body.Code.of(task, testCode));
+        machine.machines().supervisor().spare(machine.id());
+    }
+
+    /** Starts a machine, unless the test has already started or stopped it. */
+    public static void startFirstTime(Machine machine) {
+        if (machine.incarnation() == 0 && !machine.isHeldDown()) {
+            machine.start();
+        }
+    }
+
+    /** Returns whether the test has stopped a machine and has not started it again. */
+    public static boolean isHeldDown(Machine machine) {
+        return machine.isHeldDown();
+    }
+
+    /** Returns why a machine is not ready. The result is null if it is ready, is not a server, or has been stopped by the test. */
+    public static @Nullable String whyNotReady(Machine machine) {
+        Server server = machine.server();
+        return server == null || machine.isHeldDown() ? null : server.whyNotReady();
+    }
+
+    /**
+     * Handles the exit of a machine's process.
+     *
+     * @param isAwaited whether the test is waiting for servers to become ready
+     * @return the reason to fail the run, or null
+     */
+    public static @Nullable String exited(Machine machine, boolean isAwaited) {
+        Server server = machine.server();
+        MachineProcess process = machine.machines().lastProcess(machine.id());
+        return server == null || process == null ? null : server.exited(process, isAwaited);
+    }
+
+    /** Restarts a machine that is in the middle of a graceful stop which the test did not request. */
+    public static void restartIfStopping(Machine machine) {
+        if (machine.process().booted() instanceof MachineProcess process
+                && process.wasAskedToStop()
+                && !machine.isHeldDown()) {
+            machine.kill();
+            machine.start();
+        }
+    }
+
+    /** Returns a sentence about the state of a machine's process. */
+    public static String state(Machine machine) {
+        String place = CodeProgress.interruptedAt(machine);
+        if (place != null) {
+            return machine.name() + " is waiting at " + place + ".";
+        } else if (machine.isUp()) {
+            return machine.name() + " is running.";
+        }
+        return machine.name()
+                + (machine.exitStatus().isPresent()
+                        ? " is down, with exit status " + machine.exitStatus().getAsInt() + "."
+                        : " has not started.");
+    }
+
+    /** Returns a machine's last log lines, each on a new line, for the end of a message. */
+    public static String lastLogLines(Machine machine) {
+        List<String> lines = machine.lastLogLines(LOG_LINES);
+        StringBuilder text = new StringBuilder(lines.isEmpty() ? "" : "\nLast log lines of " + machine.name() + ":");
+        for (String line : lines) {
+            text.append("\n  ").append(line, 0, Math.min(line.length(), LOG_LINE_CHARS_MAX));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.ariadne.sim.nemesis;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Faults.CustomFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Injects the faults that a test has defined with {@link Faults#plus}. */
+final class CustomNemesis {
+    private final Agenda agenda;
+    private final Map<String, CustomFault> defined = new TreeMap<>();
+    private final Map<Integer, Machine> machines = new TreeMap<>();
+
+    /** The actions that end the faults now in force. */
+    private final List<Runnable> endings = new ArrayList<>();
+
+    CustomNemesis(Agenda agenda) {
+        this.agenda = agenda;
+    }
+
+    void define(String name, CustomFault fault, List<Machine> targets) {
+        defined.put(name, fault);
+        targets.forEach(machine -> machines.put(machine.id(), machine));
+    }
+
+    /** Begins the fault if it is a custom one, and returns whether it is. */
+    boolean begin(FaultCase it) {
+        if (!(it.fault instanceof Fault.Custom f)) {
+            return false;
+        }
+        CustomFault fault = defined.get(f.name());
+        checkArgument(fault != null, "The plan has the custom fault '%s', which the test does not define with Faults.plus.", f.name());
+        Machine machine = machines.get(f.node());
+        checkArgument(machine != null, "The custom fault '%s' names node %s, which is not a machine.", f.name(), f.node());
+        Runnable ending = () -> fault.end().accept(machine);
+        endings.add(ending);
+        agenda.after(f.nanos(), () -> {
+            endings.remove(ending);
+            ending.run();
+        });
+        it.feel(true);
+        fault.begin().accept(machine);
+        return true;
+    }
+
+    void endAll() {
+        while (!endings.isEmpty()) {
+            endings.remove(0).run();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.ariadne.sim.nemesis;
+
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Counts the generated faults that had an effect, by the kind that the test requested. */
+final class FaultCounts {
+    private final SortedMap<String, List<FaultCase>> cases = new TreeMap<>();
+
+    /** Returns the plan line that stands for a generated fault. The other lines prepare for it or follow it up. */
+    static TimedFault principal(String kind, List<TimedFault> lines) {
+        boolean isPrepared = kind.equals(FaultKind.RESET.name()) || kind.equals(FaultKind.CRASH_IN_RECOVERY.name());
+        return lines.get(isPrepared ? lines.size() - 1 : 0);
+    }
+
+    /** Lists a kind, even if it never occurs. */
+    void request(String kind) {
+        cases.putIfAbsent(kind, new ArrayList<>());
+    }
+
+    void add(String kind, FaultCase fault) {
+        cases.computeIfAbsent(kind, any -> new ArrayList<>()).add(fault);
+    }
+
+    SortedMap<String, Long> byKind() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        cases.forEach((kind, all) ->
+                counts.put(kind, all.stream().mapToLong(it -> it.effect().felt()).sum()));
+        return Collections.unmodifiableSortedMap(counts);
+    }
+}

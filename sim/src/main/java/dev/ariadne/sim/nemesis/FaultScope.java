@@ -1,0 +1,22 @@
+package dev.ariadne.sim.nemesis;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The processes that take part in a {@link FaultWindow}, by id.
+ *
+ * @param servers the running processes that are not clients
+ * @param victims the servers and clients at which faults are aimed
+ * @param exposed the processes that a {@link Fault.PowerLoss} would hit and restart, including any that the test keeps down
+ */
+record FaultScope(List<Integer> servers, List<Integer> clients, List<Integer> victims, List<Integer> exposed) {
+    /** Returns the servers and the clients. */
+    List<Integer> all() {
+        return Stream.concat(servers.stream(), clients.stream()).toList();
+    }
+
+    boolean coversAll(List<Integer> nodes) {
+        return nodes.containsAll(exposed);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.ariadne.sim.nemesis;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the {@link Faults} of one {@code Sim.run} begin. This class is internal.
+ *
+ * <p>The time that the clients will need is not known in advance, and can be milliseconds or minutes. So there are two triggers. A timer
+ * spreads faults over the whole window. A counter starts a fault shortly after a client's request, while that request is in flight; its
+ * interval doubles each time, so that short and long workloads both get a few such faults.
+ *
+ * <p>The plan records each fault with its absolute time. A replay hands the faults to the nemesis at the same moments as the original run.
+ */
+public final class FaultWindow {
+    /** The first request that triggers a fault is among the first 2^n, for a random n below this number. */
+    private static final int FIRST_REQUEST_OCTAVES = 7;
+
+    /** A fault follows its request by up to 10 µs times 2^n, for a random n below this number. */
+    private static final int DELAY_OCTAVES = 11;
+
+    private final World world;
+    private final Nemesis nemesis;
+    private final Faults faults;
+    private final FaultScope scope;
+    private final FaultGenerator generator;
+    private final Consumer<TimedFault> onBegin;
+    private final Draws draws;
+    private final long endNanos;
+
+    /** The kinds of this seed. They take turns, so that each occurs early. */
+    private final List<String> rotation = new ArrayList<>();
+
+    private BooleanSupplier isActive = () -> false;
+    private boolean isOpen = true;
+    private int generated;
+    private long requestInterval;
+    private long requestsUntilFault = Long.MAX_VALUE;
+
+    /**
+     * Opens a window at the current time.
+     *
+     * @param machines all machines of the run
+     * @param clients the machines whose client code runs in this window
+     * @param onBegin receives each fault when it begins
+     * @throws IllegalArgumentException if a kind cannot occur
+     */
+    public FaultWindow(
+            World world,
+            Supervisor supervisor,
+            Nemesis nemesis,
+            Faults faults,
+            List<Machine> machines,
+            List<Machine> clients,
+            Consumer<TimedFault> onBegin) {
+        this.world = world;
+        this.nemesis = nemesis;
+        this.faults = faults;
+        this.onBegin = onBegin;
+        scope = scope(supervisor, faults, clients);
+        generator = new FaultGenerator(faults, scope);
+        draws = world.draws("faults.window", world.now());
+        endNanos = world.now() + faults.windowNanos();
+        faults.names().forEach(nemesis.counts()::request);
+        faults.custom().forEach((name, custom) -> nemesis.custom().define(name, custom, machines));
+        if (!faults.roles().isEmpty()) {
+            nemesis.resolveWith(this::holderOf);
+        }
+    }
+
+    private static FaultScope scope(Supervisor supervisor, Faults faults, List<Machine> clientMachines) {
+        List<Integer> servers = supervisor.exposed().stream()
+                .filter(id -> supervisor.process(id).state() != SimProcess.State.DOWN)
+                .toList();
+        List<Integer> clients = clientMachines.stream().map(Machine::id).toList();
+        for (Machine victim : faults.victims()) {
+            checkArgument(
+                    servers.contains(victim.id()) || clients.contains(victim.id()),
+                    "Faults.on names %s, which is neither a running server nor a client of this sim.run.",
+                    victim.name());
+        }
+        List<Integer> victims = faults.victims().stream().map(Machine::id).toList();
+        return new FaultScope(servers, clients, victims.isEmpty() ? servers : victims, supervisor.exposed());
+    }
+
+    private OptionalInt holderOf(String role) {
+        Supplier<@Nullable Machine> holder = faults.roles().get(role);
+        Machine machine = holder == null ? null : holder.get();
+        return machine == null ? OptionalInt.empty() : OptionalInt.of(machine.id());
+    }
+
+    /** Returns the time after which no fault begins. */
+    public long endNanos() {
+        return endNanos;
+    }
+
+    /** Generates faults from the seed for as long as the condition holds. */
+    public void generateWhile(BooleanSupplier clientsAreActive) {
+        isActive = clientsAreActive;
+        rotation.addAll(faults.names());
+        for (int i = rotation.size() - 1; i > 0; i--) {
+            Collections.swap(rotation, i, draws.nextInt(i + 1));
+        }
+        if (faults.isSwarm()) {
+            rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size()).clear();
+        }
+        Duration interval = faults.interval();
+        if (interval != null) {
+            startTimer(interval.toNanos());
+            return;
+        }
+        startTimer(draws.nextLong(faults.windowNanos() / 16, faults.windowNanos() / 4));
+        requestInterval = 1L << draws.nextInt(FIRST_REQUEST_OCTAVES);
+        requestsUntilFault = 1 + draws.nextLong(requestInterval);
+    }
+
+    /** Injects the faults of a plan that have not begun yet, instead of generating any. */
+    public void replay(List<TimedFault> planned) {
+        planned.stream().filter(timed -> timed.at() >= world.now()).forEach(timed -> inject(null, timed));
+    }
+
+    /** Must be called when a client sends a request. */
+    public void requestSent() {
+        if (--requestsUntilFault == 0) {
+            generate(world.now() + 1 + draws.nextLong(10_000L << draws.nextInt(DELAY_OCTAVES)));
+            requestInterval *= 2;
+            requestsUntilFault = 1 + draws.nextLong(requestInterval);
+        }
+    }
+
+    private void startTimer(long meanNanos) {
+        world.schedule(world.now() + 1 + draws.nextLong(2 * meanNanos), () -> {
+            if (isOpen) {
+                generate(world.now() + 1);
+                startTimer(meanNanos);
+            }
+        });
+    }
+
+    private void generate(long at) {
+        if (isOpen && isActive.getAsBoolean()) {
+            String kind = rotation.get(generated++ % rotation.size());
+            List<TimedFault> lines = generator.generate(kind, at, draws);
+            TimedFault counted = FaultCounts.principal(kind, lines);
+            lines.forEach(timed -> inject(timed == counted ? kind : null, timed));
+        }
+    }
+
+    /** @param kind the name under which the fault is counted, or null */
+    private void inject(@Nullable String kind, TimedFault timed) {
+        world.schedule(timed.at(), () -> {
+            if (isOpen) {
+                onBegin.accept(timed);
+                nemesis.schedule(kind, timed);
+            }
+        });
+    }
+
+    /** Ends all faults, and restarts the servers that are down. */
+    public void close() {
+        isOpen = false;
+        nemesis.endFaults(scope.servers(), scope.clients());
+    }
+}

@@ -1,0 +1,170 @@
+package dev.ariadne.sim.nemesis;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.machine.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults that {@code Sim.run} injects while clients are active. Instances are immutable.
+ *
+ * <pre>{@code
+ * sim.run(Faults.of(CRASH, PARTITION, PAUSE).during(Duration.ofSeconds(20)));
+ * }</pre>
+ *
+ * <p>Process and disk faults hit servers. Network faults also hit the links between servers and clients. A kind that cannot occur on the
+ * test's machines is an error.
+ */
+public final class Faults {
+    private static final Duration DEFAULT_WINDOW = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_OUTAGE_MAX = Duration.ofSeconds(10);
+
+    private List<FaultKind> kinds = List.of();
+    private Map<String, CustomFault> custom = new LinkedHashMap<>();
+    private Map<String, Supplier<@Nullable Machine>> roles = new LinkedHashMap<>();
+    private List<Machine> victims = List.of();
+    private Duration window = DEFAULT_WINDOW;
+    private @Nullable Duration outageMax;
+    private @Nullable Duration interval;
+    private boolean isSwarm;
+
+    /** A user's fault: one action that begins it and one that ends it. */
+    record CustomFault(Consumer<Machine> begin, Consumer<Machine> end) {}
+
+    private Faults() {}
+
+    /** Returns faults of the given kinds. Without arguments, it is a starting point for {@link #plus}. */
+    public static Faults of(FaultKind... kinds) {
+        Faults faults = new Faults();
+        faults.kinds = Stream.of(kinds).distinct().toList();
+        return faults;
+    }
+
+    /** Limits the time in which faults begin, counted from the start of the clients. The default is 30 seconds. */
+    public Faults during(Duration time) {
+        return with(copy -> copy.window = positive("during", time));
+    }
+
+    /** Limits the length of one crash, pause or partition. The default is half of {@link #during}, and at most 10 seconds. */
+    public Faults lasting(Duration atMost) {
+        return with(copy -> copy.outageMax = positive("lasting", atMost));
+    }
+
+    /** Sets the mean time between two faults. By default, the seed chooses it, and the clients' requests trigger additional faults. */
+    public Faults every(Duration mean) {
+        return with(copy -> copy.interval = positive("every", mean));
+    }
+
+    /** Gives each seed a random subset of the kinds. With many kinds, this finds bugs that show only while all else is quiet. */
+    public Faults swarm() {
+        return with(copy -> copy.isSwarm = true);
+    }
+
+    /** Aims the faults at the given machines instead of all servers. A client can be paused, slowed or disconnected, but not crashed. */
+    public Faults on(Machine... machines) {
+        return on(List.of(machines));
+    }
+
+    /** Aims the faults at the given machines; see {@link #on(Machine...)}. */
+    public Faults on(List<Machine> machines) {
+        checkArgument(!machines.isEmpty(), "Faults.on needs at least one machine");
+        return with(copy -> copy.victims = machines.stream().distinct().toList());
+    }
+
+    /**
+     * Names a role, such as the leader, for {@link FaultKind#ISOLATION} and {@link FaultKind#HANG}.
+     *
+     * @param holder returns the machine that has the role when the fault begins, or null if none has
+     */
+    public Faults targeting(String role, Supplier<@Nullable Machine> holder) {
+        Plan.checkWord(role);
+        return with(copy -> copy.roles.put(role, holder));
+    }
+
+    /**
+     * Adds a fault of your own, which is generated, saved in plans and shrunk like the others.
+     *
+     * @param name consists of letters, digits, '.', '_' and '-'
+     * @param action receives a random server. It runs outside the machines and must not block; for blocking code, it can add a client.
+     */
+    public Faults plus(String name, Consumer<Machine> action) {
+        return plus(name, action, machine -> {});
+    }
+
+    /** Adds a fault of your own that lasts a random time. {@code end} runs when that time is over, or when all faults end. */
+    public Faults plus(String name, Consumer<Machine> begin, Consumer<Machine> end) {
+        Plan.checkWord(name);
+        checkArgument(!names().contains(name), "There is already a fault named %s. Choose another name.", name);
+        return with(copy -> copy.custom.put(name, new CustomFault(begin, end)));
+    }
+
+    private Faults with(Consumer<Faults> change) {
+        Faults copy = new Faults();
+        copy.kinds = kinds;
+        copy.custom = new LinkedHashMap<>(custom);
+        copy.roles = new LinkedHashMap<>(roles);
+        copy.victims = victims;
+        copy.window = window;
+        copy.outageMax = outageMax;
+        copy.interval = interval;
+        copy.isSwarm = isSwarm;
+        change.accept(copy);
+        return copy;
+    }
+
+    private static Duration positive(String method, Duration time) {
+        checkArgument(time.compareTo(Duration.ofMillis(1)) >= 0, "Faults.%s needs at least 1 ms, but got %s", method, time);
+        checkArgument(time.toDays() < 365, "Faults.%s needs less than a year, but got %s", method, time);
+        return time;
+    }
+
+    /** Returns the names of the built-in kinds, followed by those of the custom faults. */
+    List<String> names() {
+        List<String> names = new ArrayList<>();
+        kinds.forEach(kind -> names.add(kind.name()));
+        names.addAll(custom.keySet());
+        return names;
+    }
+
+    List<FaultKind> kinds() {
+        return kinds;
+    }
+
+    Map<String, CustomFault> custom() {
+        return custom;
+    }
+
+    Map<String, Supplier<@Nullable Machine>> roles() {
+        return roles;
+    }
+
+    /** Returns the machines given to {@link #on}, or an empty list. */
+    List<Machine> victims() {
+        return victims;
+    }
+
+    long windowNanos() {
+        return window.toNanos();
+    }
+
+    long outageMaxNanos() {
+        return outageMax != null ? outageMax.toNanos() : Math.min(windowNanos() / 2, DEFAULT_OUTAGE_MAX.toNanos());
+    }
+
+    @Nullable
+    Duration interval() {
+        return interval;
+    }
+
+    boolean isSwarm() {
+        return isSwarm;
+    }
+}
