@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** A register on three replicas that works while two of them do (Attiya, Bar-Noy and Dolev, 1995). */
+/** A register on three replicas that tolerates the failure of one (Attiya, Bar-Noy and Dolev, 1995). */
 class RegisterTest {
     static final List<Integer> REPLICAS = List.of(1, 2, 3);
     static final FaultLimits FAULTS = FaultLimits.upTo(3_000_000_000L)
             .only(FaultKind.CRASH, FaultKind.POWER_LOSS, FaultKind.PARTITION, FaultKind.NETWORK);
 
-    /** A value and its version, which orders values. Sent to a replica it says "this is what I know, what do you?". */
+    /** A value and its version, which orders values. A replica responds to it with the newest one that it has. */
     record Message(long request, long version, long value) {
         byte[] bytes() {
             ByteBuffer out = ByteBuffer.allocate(3 * Long.BYTES);
@@ -38,7 +38,7 @@ class RegisterTest {
 
     record Letter(int peer, Message message) {}
 
-    /** Keeps the newest value it has heard of on its disk, and answers with it. */
+    /** Stores the newest value that it has received on its disk, and responds with that value. */
     static final class Replica implements Booted {
         private final Host host;
         private final DiskFile file;
@@ -54,7 +54,7 @@ class RegisterTest {
             file = host.disk().open("register");
             ByteBuffer saved = ByteBuffer.allocate(3 * Long.BYTES);
             file.read(0, saved);
-            file.sync(); // what was read may not be on the disk yet
+            file.sync(); // the data just read may not be durable yet
             newest = Message.of(saved.array());
             worker = host.startActor(
                     "worker", this::answer, (Letter a) -> host.send(a.peer, a.message.bytes(), "answer"));
@@ -86,7 +86,7 @@ class RegisterTest {
         }
     }
 
-    /** Reads and writes, one after the other: asks a majority for the newest value, then tells a majority. */
+    /** Runs one operation at a time. It queries a majority for the newest value; a write then stores on a majority. */
     final class Client implements Booted {
         private final Host host;
         private final Draws draws;
@@ -98,7 +98,7 @@ class RegisterTest {
         Client(Host host) {
             this.host = host;
             draws = host.draws("client");
-            question = new Message(host.now(), 0, 0); // its numbers were never used by an earlier incarnation
+            question = new Message(host.now(), 0, 0); // request numbers must be unique across restarts
             begin();
         }
 
@@ -114,7 +114,7 @@ class RegisterTest {
             send(question);
         }
 
-        /** Sends a question again and again until there is another. */
+        /** Resends a request until the next request replaces it. */
         private void send(Message asked) {
             if (asked.request == question.request) {
                 REPLICAS.forEach(replica -> host.send(replica, asked.bytes(), "question"));
@@ -125,7 +125,7 @@ class RegisterTest {
         @Override
         public void receive(int from, byte[] bytes) {
             Message answer = Message.of(bytes);
-            if (answer.request == question.request) { // and not one that is over
+            if (answer.request == question.request) { // ignores responses to earlier requests
                 answers.put(from, answer);
             }
             if (answers.size() <= REPLICAS.size() / 2) {
@@ -153,7 +153,7 @@ class RegisterTest {
         }
     }
 
-    /** What finished operations have read or written, by version. */
+    /** The values that completed operations have read or written, by version. */
     private final TreeMap<Long, Long> finished = new TreeMap<>();
 
     private long operations;
@@ -162,7 +162,7 @@ class RegisterTest {
     @SimTest(seeds = 200)
     void is_atomic(Sim sim) {
         this.sim = sim;
-        sim.network().describeWith(bytes -> Message.of(bytes).toString()); // in stories
+        sim.network().describeWith(bytes -> Message.of(bytes).toString()); // for traces and reports
         REPLICAS.forEach(id -> sim.start(id, Replica::new));
         List.of(11, 12, 13, 14).forEach(id -> sim.start(id, Client::new));
         sim.faults(FAULTS);
