@@ -5,8 +5,10 @@ import static dev.ariadne.sim.story.Sentences.duration;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.network.LinkQuality;
+import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,16 @@ public final class FaultDescription {
         text = text == null ? description.ofNetwork(fault) : text;
         text = text == null ? description.ofDisk(fault) : text;
         return text == null ? Sentences.fault(PlanText.write(fault)) : text;
+    }
+
+    /** Describes the fault of a {@code nemesis} event, whose text is a line of a plan. */
+    static String of(Event event, LongFunction<String> names) {
+        String plan = "ariadne-plan 1\nscenario any\nseed 0\nfault 0 " + event.text() + "\nend\n";
+        try {
+            return of(PlanText.read(plan).faults().get(0).fault(), names);
+        } catch (PlanFormatException e) {
+            return Sentences.fault(event.text()); // anyone can record such an event
+        }
     }
 
     private @Nullable String ofProcess(Fault fault) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 public final class MachineLogs {
     private static final ImmutableSet<String> PRINTED = ImmutableSet.of("out", "err");
     private static final ImmutableSet<String> LIFECYCLE =
-            ImmutableSet.of("start", "crash", "lost", "halt", "fail", "boot-fail", "pause", "resume", "uncaught", "exit");
+            ImmutableSet.of("start", "crash", "lost", "halt", "fail", "boot-fail", "power-loss", "pause", "resume", "uncaught", "exit");
 
     private MachineLogs() {}
 
@@ -35,11 +35,15 @@ public final class MachineLogs {
         }
         Map<String, String> byName = new LinkedHashMap<>();
         logs.forEach((id, log) -> {
-            // Only machines have names. Other processes cannot print.
-            if (!chronicle.nameOf(id).equals("node " + id)) {
+            if (isMachine(chronicle, id)) {
                 byName.put(chronicle.nameOf(id), log.toString());
             }
         });
         return byName;
+    }
+
+    /** Returns whether a process is a machine. Other processes have no name of their own. */
+    static boolean isMachine(Chronicle chronicle, long id) {
+        return !chronicle.nameOf(id).equals("node " + id);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.io.IOException;
@@ -7,17 +8,18 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * A run as one HTML file that needs nothing else: a lane for each node, clients above, and what led to the violation in front of all the rest.
- * The same run gives the same bytes.
+ * Renders a run as a self-contained HTML file. The page has the failure and its likely cause at the top, and a lane for each process or
+ * client. The same run always gives the same bytes.
  */
 public final class Page {
+    private static final Pattern CONDITIONAL = Pattern.compile("(?m)^<!--(\\w+)-->(.*\\n)");
+
     private final String title;
     private final String promise;
     private final List<Chronicle> runs = new ArrayList<>();
@@ -26,10 +28,10 @@ public final class Page {
     private List<String> warnings = List.of();
 
     /**
-     * A page of one run.
+     * Creates the page of one run.
      *
-     * @param title such as the scenario and its seed
-     * @param promise what should hold, in a sentence; may be empty
+     * @param title says what failed
+     * @param promise a line below the title, such as the violated invariant; may be empty
      */
     public Page(String title, String promise, Chronicle run) {
         this.title = title;
@@ -38,14 +40,14 @@ public final class Page {
         titles.add("");
     }
 
-    /** Puts another run below, and marks the first difference. */
+    /** Adds another run below the first, and marks the first event in which they differ. */
     public void beside(String name, String nameOfOther, Chronicle other) {
         runs.add(other);
         titles.set(0, name);
         titles.add(nameOfOther);
     }
 
-    /** Adds a page about the history of the clients, to be opened from this one. */
+    /** Embeds a page about the clients' history, which a button opens. */
     public void withHistory(String html) {
         history = html;
     }
@@ -55,23 +57,22 @@ public final class Page {
         warnings = Warnings.ofRun(all);
     }
 
-    /** The whole file. */
+    /** Returns the contents of the file. */
     public String html() {
-        Optional<Event> violation = runs.get(0).violation();
+        Chronicle run = runs.get(0);
         StringBuilder out = new StringBuilder();
         out.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         out.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
         out.append("<title>").append(escape(title)).append("</title>\n<style>\n");
         out.append(resource("page.css")).append("</style>\n</head>\n<body>\n<header>\n");
         out.append("<h1>").append(escape(title)).append("</h1>\n");
-        out.append(promise.isEmpty() ? "" : "<p>" + escape(promise) + "</p>\n");
-        violation.ifPresent(end -> out.append("<p class=\"broken\">")
-                .append(escape(Sentences.time(end.time()) + " ms  " + end.text()))
-                .append("</p>\n"));
-        warnings.forEach(warning ->
-                out.append("<p class=\"warning\">").append(escape(warning)).append("</p>\n"));
+        out.append(promise.isEmpty() ? "" : paragraph("soft", promise));
+        List<Cause> causes = run.violation().isPresent() ? Causes.of(run) : List.of();
+        out.append(causes(causes));
+        run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
+        warnings.forEach(warning -> out.append(paragraph("warning", warning)));
         out.append("</header>\n").append(body());
-        out.append("<script type=\"application/json\" id=\"data\">").append(PageJson.of(data()));
+        out.append("<script type=\"application/json\" id=\"data\">").append(PageJson.of(data(causes)));
         out.append("</script>\n");
         if (!history.isEmpty()) {
             out.append("<script type=\"application/json\" id=\"checked\">").append(PageJson.of(history));
@@ -81,32 +82,53 @@ public final class Page {
         return out.toString();
     }
 
-    private String body() {
-        String body = resource("page.html");
-        return history.isEmpty()
-                ? body
-                : body.replace(
-                                "<span id=\"found\"",
-                                "<button id=\"history\" type=\"button\">History of the clients</button>\n"
-                                        + "<span id=\"found\"")
-                        + "<dialog><button id=\"close\" type=\"button\">Close</button><iframe title=\"History of the"
-                        + " clients\"></iframe></dialog>\n";
+    private String violation(Event end) {
+        String detail = end.text().substring(end.text().indexOf(": ") + 1).strip();
+        String text = hasPrograms() ? detail : Sentences.time(end.time()) + " ms  " + end.text();
+        return String.join("\n", Abbreviation.of(text));
     }
 
-    private Map<String, Object> data() {
+    private static String causes(List<Cause> causes) {
+        if (causes.isEmpty()) {
+            return "";
+        }
+        StringBuilder out = new StringBuilder("<section id=\"cause\"><h2>Likely cause</h2>\n");
+        out.append(paragraph("summary", causes.get(0).summary()));
+        causes.get(0).details().forEach(detail -> out.append(paragraph("detail", detail)));
+        causes.stream().skip(1).forEach(other -> out.append(paragraph("soft", "Also possible: " + other.summary())));
+        return out.append("</section>\n").toString();
+    }
+
+    private static String paragraph(String style, String text) {
+        return "<p class=\"" + style + "\">" + escape(text) + "</p>\n";
+    }
+
+    private boolean hasPrograms() {
+        return !runs.get(0).activities().isEmpty();
+    }
+
+    /** Returns the template without the lines that this page does not need. Such a line begins with a comment that names its condition. */
+    private String body() {
+        boolean hasRoles =
+                runs.get(0).events().stream().anyMatch(event -> event.kind().equals("role"));
+        Map<String, Boolean> conditions = ImmutableMap.of(
+                "raft", hasRoles, "programs", hasPrograms(), "events", !hasPrograms(), "history", !history.isEmpty());
+        return CONDITIONAL
+                .matcher(resource("page.html"))
+                .replaceAll(line -> conditions.getOrDefault(line.group(1), false) ? "$2" : "");
+    }
+
+    private Map<String, Object> data(List<Cause> causes) {
         int difference = runs.size() > 1
                 ? firstDifference(runs.get(0).events(), runs.get(1).events())
                 : 0;
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("titles", titles);
-        data.put("broken", runs.get(0).violation().map(Event::text).orElse(""));
-        data.put(
-                "runs",
-                runs.stream().map(run -> new RunData(run).json(difference)).toList());
-        return data;
+        List<Object> all = new ArrayList<>();
+        all.add(new RunData(runs.get(0), causes, title).json(difference));
+        runs.stream().skip(1).forEach(run -> all.add(new RunData(run, List.of(), "The run failed").json(difference)));
+        return ImmutableMap.of("titles", titles, "runs", all);
     }
 
-    /** The number of the first event in which two runs differ; zero if neither has one that the other lacks. */
+    /** Returns the number of the first event in which two runs differ, or zero if they are the same. */
     static int firstDifference(List<Event> one, List<Event> other) {
         for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
             if (!one.get(i).equals(other.get(i))) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Lists, maps, texts and whole numbers as JSON that may stand inside a page. */
+/** Writes lists, maps, strings, integers and booleans as JSON that is safe inside a script element. */
 final class PageJson {
     private final StringBuilder out = new StringBuilder();
 
@@ -39,7 +39,7 @@ final class PageJson {
         } else if (value instanceof String text) {
             write(text);
         } else {
-            out.append(value); // a number or a truth value
+            out.append(value); // a number or a boolean
         }
     }
 

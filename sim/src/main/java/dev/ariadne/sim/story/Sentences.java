@@ -46,7 +46,7 @@ public final class Sentences {
     public String what(Event event) {
         String text = brief(event.text());
         return switch (event.kind()) {
-            case "nemesis" -> "FAULT " + fault(event.text());
+            case "nemesis" -> "FAULT " + FaultDescription.of(event, names);
             case "arrive" -> text;
             case "send" -> "sent: " + text;
             case "cut" -> "cut off: " + text;
@@ -56,6 +56,7 @@ public final class Sentences {
             case "overflow" -> "dropped by a full link: " + text;
             case "nobody" -> "receiver is down: " + text;
             case "crash" -> event.text().contains("POWER") ? "loses power" : "is killed";
+            case "power-loss" -> "loses power while it is down";
             case "lost" -> "lost from " + event.text();
             case "start" ->
                 event.text().startsWith("#1 ")

@@ -16,21 +16,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The events of a run that led to one of them: what brought it about, what brought that about, and so on back to the faults. Where an
- * event is a change of state, or the end of the slice, the change before it on the same process belongs to its causes too, and for the
- * end also what the process last made durable, and the last change elsewhere.
+ * The events that led to one event of a run: its cause, the cause of that, and so on back to the faults. The causes of a state change, and of
+ * the slice's end, include the previous state change of the same process. The end also depends on that process's last sync and on the last
+ * state change of any other process.
  *
- * <p>A message is one event here, its arrival, and timers are none. The nearest causes are kept if there
- * are too many, and all faults if they are few: then somebody has left out those that are not needed.
+ * <p>A message counts as one event, its arrival, and timers are skipped. If there are too many causes, the nearest are kept. All faults are kept
+ * if there are few of them, because then the plan has been shrunk.
  */
 public final class Slice {
-    /** More faults than these were not cut down to what is needed, so that most of them mean nothing. */
+    /** A run with more faults has not been shrunk, so most of its faults are irrelevant. */
     private static final int FAULTS_MAX = 8;
 
     private static final String FAULT = "nemesis";
 
-    /** Changes for which it does not matter what was before. */
-    private static final ImmutableSet<String> UNASKED = ImmutableSet.of(FAULT, "crash", "pause", "resume", "heal");
+    /** State changes that do not depend on the previous state. */
+    private static final ImmutableSet<String> EXTERNAL = ImmutableSet.of(FAULT, "crash", "pause", "resume", "heal");
 
     private static final ImmutableSet<String> SILENT = ImmutableSet.of("send", "timer");
     private static final ImmutableSet<String> UNDELIVERED = ImmutableSet.of("cut", "lose", "hold", "reset", "overflow");
@@ -38,13 +38,13 @@ public final class Slice {
     private final List<Event> events;
     private final Event end;
 
-    /** By number, the change of state before each event of the same process; zero for none. */
+    /** For each event number, the previous state change of the same process, or zero. */
     private final int[] changeBefore;
 
-    /** The last sync of the process at the end; zero for none. */
+    /** The last sync of the process on which the slice ends, or zero. */
     private int syncBefore;
 
-    /** The last change of state of any other process; zero for none. What holds for all together may be broken by it. */
+    /** The last state change of any other process, or zero. It may have broken a global invariant. */
     private int changeElsewhere;
 
     private final TreeMap<Integer, List<Integer>> causes = new TreeMap<>();
@@ -56,14 +56,14 @@ public final class Slice {
     }
 
     /**
-     * The slice that ends with an event.
+     * Returns the slice that ends with an event.
      *
-     * @param events all of the run, in the order of their numbers
-     * @param end one of them
-     * @param eventsMax how many the slice may have, its end included
+     * @param events all events of the run, ordered by number
+     * @param end one of those events
+     * @param eventsMax the maximum size of the slice, including its end
      */
     public static Slice of(List<Event> events, Event end, int eventsMax) {
-        checkArgument(eventsMax > 1, "a slice has more than %s events", eventsMax);
+        checkArgument(eventsMax > 1, "eventsMax must be at least 2, but is %s", eventsMax);
         Slice slice = new Slice(events, end);
         slice.findChanges();
         slice.walk(eventsMax);
@@ -73,7 +73,7 @@ public final class Slice {
         return slice;
     }
 
-    /** The events in order of time, the end last. */
+    /** Returns the events in order of time. */
     public List<Event> events() {
         List<Event> all = new ArrayList<>();
         causes.keySet().forEach(number -> all.add(event(number)));
@@ -81,7 +81,7 @@ public final class Slice {
         return all;
     }
 
-    /** By number, the causes of each event that are part of the slice. */
+    /** Returns, for each event number, the causes that are in the slice. */
     public Map<Integer, List<Integer>> causes() {
         Map<Integer, List<Integer>> kept = new TreeMap<>();
         causes.forEach((number, all) ->
@@ -115,7 +115,7 @@ public final class Slice {
         }
     }
 
-    /** Whether a change only says what a start came to, or what was so before. */
+    /** Returns whether a role event only repeats the previous role, or states the role in which a process has just started. */
     private boolean isPartOf(Event event, int change) {
         if (change == 0 || !event.kind().equals("role")) {
             return false;
@@ -125,7 +125,7 @@ public final class Slice {
                 || before.text().equals(event.text());
     }
 
-    /** Who did what ends the slice; if nobody in particular, whoever did what brought it about. */
+    /** Returns the process of the slice's end, or that of its cause if the end is a global event. */
     private long subjectOfEnd() {
         if (end.subject() != 0 || end.cause() == 0) {
             return end.subject();
@@ -161,7 +161,7 @@ public final class Slice {
         if (event.number() == end.number()) {
             found.add(changeBefore[event.number()]);
             found.add(syncBefore);
-        } else if (Chronicle.isChange(event) && !UNASKED.contains(event.kind())) {
+        } else if (Chronicle.isChange(event) && !EXTERNAL.contains(event.kind())) {
             found.add(changeBefore[event.number()]);
         }
         found.remove(0);
@@ -170,12 +170,12 @@ public final class Slice {
         return List.copyOf(found);
     }
 
-    /** Every process has one, and nothing comes before it. */
+    /** A first start explains nothing, since every process has one. */
     private static boolean isFirstStart(Event event) {
         return event.kind().equals("start") && event.text().startsWith("#1 ");
     }
 
-    /** What brought an event about, past what says nothing by itself: that a message was sent, or that a timer rang. */
+    /** Returns the cause of an event, skipping sends and timers. */
     private int origin(Event event) {
         int number = event.cause();
         while (number > 0 && SILENT.contains(event(number).kind())) {
@@ -188,7 +188,7 @@ public final class Slice {
         return events.stream().filter(event -> event.kind().equals(FAULT) && event.number() < end.number());
     }
 
-    /** Adds the faults that are not among the causes, each with the last that came of it. */
+    /** Adds the faults that are not among the causes, each with its last effect. */
     private void addFaults(int eventsMax) {
         List<Event> all = faults().toList();
         if (all.size() > FAULTS_MAX) {
@@ -205,7 +205,7 @@ public final class Slice {
         }
     }
 
-    /** What came of a fault is told by its cause; that it kept a message back, by the last one that did not arrive. */
+    /** Adds the last event that the fault caused, or the last message that did not arrive. */
     private void addOutcome(Event fault) {
         for (int number = end.number() - 1; number > fault.number(); number--) {
             Event event = event(number);
@@ -217,7 +217,7 @@ public final class Slice {
         }
     }
 
-    /** That it was so is enough to say; how it came about would be another story. */
+    /** Adds the last state change of another process, without its own causes. */
     private void addChangeElsewhere() {
         if (changeElsewhere > 0) {
             causes.putIfAbsent(changeElsewhere, List.of());
@@ -227,7 +227,7 @@ public final class Slice {
         }
     }
 
-    /** What crashes took away belongs to them, if the slice ends where that was. */
+    /** Adds the data that crashes in the slice discarded on the process where the slice ends. */
     private void addLosses() {
         long where = subjectOfEnd();
         for (Event event : events) {

@@ -4,10 +4,14 @@ const $ = id => document.getElementById(id);
 const css = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name).trim();
 const MESSAGES = new Set(['send', 'arrive', 'cut', 'lose', 'hold', 'reset', 'overflow', 'nobody']);
 const AWAY = new Set(['cut', 'lose', 'reset', 'overflow', 'nobody']);
-const LANE = 46, CLIENT = 22, TOP = 52, FAULTS = 27, LABEL = 17;
-const ms = t => (t / 1e6).toLocaleString('en', {minimumFractionDigits: 3, maximumFractionDigits: 3});
+const LANE = 46, CLIENT = 22, TRACK = 30, STATE = 24, TOP = 58, FAULTS = 31, LABEL = 20, RADIUS = 10;
+const FONT = '12px system-ui, sans-serif';
+/** The tracks of a machine's lane, from top to bottom, with the kinds of events on each. */
+const TRACKS = [['send', 'arrive', 'network', 'timeout'], ['write', 'sync', 'lost', 'file'], ['log'], ['thread', 'process']];
+const TRACK_OF = new Map(TRACKS.flatMap((kinds, track) => kinds.map(kind => [kind, track])));
+const fixed = (value, digits) => value.toLocaleString('en', {minimumFractionDigits: digits, maximumFractionDigits: digits});
 
-/** One run: its events in columns, and what follows from them. */
+/** One run: its events in columns, and the lanes and states derived from them. */
 class Run {
   constructor(source) {
     Object.assign(this, source);
@@ -18,21 +22,53 @@ class Run {
     this.end = this.n ? this.t[this.order[this.n - 1]] : 0;
     this.sliceAt = new Map(this.slice.map((event, place) => [event, place]));
     this.findStates();
-    let y = TOP;
-    for (const lane of this.lanes) {
-      lane.y = y;
-      lane.h = lane.client ? CLIENT : LANE;
-      y += lane.h + LABEL;
-    }
-    this.height = y + 4;
+    this.layOut();
   }
+  layOut() {
+    const used = this.lanes.map(() => new Set());
+    this.arrival = new Map();
+    for (let i = 0; this.programs && i < this.n; i++) {
+      const lane = this.laneIndex(i), track = TRACK_OF.get(this.kind(i));
+      if (lane >= 0 && track !== undefined) used[lane].add(track);
+      if (this.kind(i) === 'arrive' && !this.arrival.has(this.c[i] - 1)) this.arrival.set(this.c[i] - 1, i);
+    }
+    let y = TOP;
+    this.lanes.forEach((lane, index) => {
+      lane.y = y;
+      lane.tracks = [...used[index]].sort();
+      lane.h = this.programs ? STATE + TRACK * lane.tracks.length + 4 : lane.client ? CLIENT : LANE;
+      y += lane.h + LABEL;
+    });
+    this.height = y - LABEL + 8;
+  }
+  /** Formats a time: in seconds for programs on machines, as their reports do, and otherwise in milliseconds. */
+  clock(time, isFine) {
+    return this.programs && this.end >= 1e8 ? fixed(time / 1e9, isFine ? 6 : 3) + ' s' : fixed(time / 1e6, 3) + ' ms';
+  }
+  laneIndex(i) { return this.kind(i) === 'arrive' ? this.o[i] : this.s[i]; }
+  lane(i) { return this.lanes[this.laneIndex(i)]; }
+  /** Returns the top of an event's track, or undefined if the event is on no track. */
+  track(i) {
+    const lane = this.lane(i), at = lane ? lane.tracks.indexOf(TRACK_OF.get(this.kind(i))) : -1;
+    return at < 0 ? undefined : lane.y + STATE + TRACK * at;
+  }
+  /** Returns the height at which an event's number and label are centred. */
+  middle(i) {
+    const lane = this.lane(i), track = this.track(i);
+    if (!lane) return FAULTS;
+    return track !== undefined ? track + 19 : this.programs || lane.client ? lane.y + 12 : lane.y + lane.h - 18;
+  }
+  source(i) { return this.programs ? this.texts[this.f[i]] : ''; }
+  /** Returns the file and line of an event, without its thread and callers. */
+  line(i) { return /^(?!thread ")[^,\n]*|/.exec(this.source(i))[0]; }
   kind(i) { return this.kinds[this.k[i]]; }
   text(i) { return this.texts[this.x[i]]; }
   who(i) {
     const from = this.lanes[this.s[i]], to = this.lanes[this.o[i]];
+    if (this.programs) return this.lane(i) ? this.lane(i).name : '';
     return !from ? '' : MESSAGES.has(this.kind(i)) && to ? from.name + ' → ' + to.name.replace(/^node /, '') : from.name;
   }
-  /** The stretches of each lane in which its state stays the same. */
+  /** Divides each lane into intervals with a constant state. */
   findStates() {
     this.lanes.forEach(lane => { lane.states = []; });
     const set = (i, style, label) => {
@@ -42,15 +78,15 @@ class Run {
       if (last) last.to = this.t[i];
       lane.states.push({from: this.t[i], to: this.end, style, label});
     };
-    const lives = new Map();
+    const lives = new Map(), restarts = life => life > 1 ? ', start ' + life : '';
     for (const i of this.order) {
       const kind = this.kind(i), text = this.text(i), lane = this.lanes[this.s[i]];
       const life = lives.get(this.s[i]) || 1;
       if (kind === 'start') {
-        lives.set(this.s[i], Number((/life (\d+)/.exec(text) || [0, 1])[1]));
-        set(i, 'member', 'up, life ' + lives.get(this.s[i]));
+        lives.set(this.s[i], Number((/incarnation (\d+)/.exec(text) || [0, 1])[1]));
+        set(i, 'member', 'up' + restarts(lives.get(this.s[i])));
       } else if (['crash', 'halt', 'fail', 'boot-fail'].includes(kind)) {
-        set(i, 'down', 'down');
+        set(i, 'down', this.programs && kind === 'halt' ? 'ended' : 'down');
       } else if (kind === 'pause') {
         set(i, 'down', 'paused');
       } else if (kind === 'resume') {
@@ -58,7 +94,7 @@ class Run {
         set(i, before ? before.style : 'member', before ? before.label : 'up');
       } else if (kind === 'role') {
         const style = /LEADER/.test(text) ? 'leader' : /CANDIDATE/.test(text) ? 'candidate' : 'member';
-        set(i, style, text + (life > 1 ? ', life ' + life : ''));
+        set(i, style, text + restarts(life));
       } else if (kind === 'invoke') {
         set(i, 'client', text);
       } else if (kind === 'outcome' && lane) {
@@ -74,7 +110,7 @@ class Run {
     }
     return null;
   }
-  /** The first place in the order of time that is not before a time. */
+  /** Returns the first position in `order` whose event is not before the given time. */
   firstAt(time) {
     let low = 0, high = this.n;
     while (low < high) {
@@ -85,13 +121,13 @@ class Run {
   }
 }
 
-/** Where times lie on a chart: as they are, or with the events that matter equally far apart. */
+/** Maps times to places on a chart, either linearly or with the numbered events evenly spaced. */
 class Scale {
   constructor(run, even) {
     const times = run.slice.map(i => run.t[i]);
     this.even = even && times.length > 1;
     this.times = this.even ? [Math.min(0, times[0]), ...times, run.end + 1] : [0, run.end + 1];
-    this.places = this.even ? this.times.map((_, i) => i === 0 ? -3 : i > times.length ? times.length + 3 : i) : [0, run.end / 1e6];
+    this.places = this.even ? this.times.map((_, i) => i === 0 ? -0.5 : i) : [0, (run.end + 1) / 1e6];
     this.from = this.places[0];
     this.to = this.places[this.places.length - 1];
   }
@@ -108,6 +144,79 @@ class Scale {
   }
 }
 
+/** Draws the texts of a chart so that they never overlap. A text is a description and, optionally, a source line. */
+class Labels {
+  constructor(pen, width, colour) {
+    Object.assign(this, {pen, width, colour, boxes: []});
+  }
+  crossing(top, height) { return this.boxes.filter(box => box.top < top + height && top < box.top + box.height); }
+  /** Claims a rectangle, and returns whether it was free. */
+  reserve(left, top, width, height, event) {
+    if (this.crossing(top, height).some(box => box.left < left + width && left < box.left + box.width)) return false;
+    this.boxes.push({left, top, width, height, event});
+    return true;
+  }
+  /** Returns the event whose label covers a point. */
+  at(x, y) { return this.crossing(y, 1).find(box => box.left <= x && x < box.left + box.width)?.event; }
+  /** Returns the free width to the right (1) or to the left (-1) of a point. */
+  room(x, y, direction) {
+    let room = direction > 0 ? this.width - x : x;
+    for (const box of this.crossing(y - 7, 14)) {
+      if (direction > 0 ? box.left + box.width > x : box.left < x) room = Math.min(room, direction > 0 ? box.left - x : x - box.left - box.width);
+    }
+    return room - 4;
+  }
+  measure([text, source], style) {
+    this.pen.font = style.isBold ? '600 ' + FONT : FONT;
+    return this.pen.measureText(source ? text + '  ' + source : text).width;
+  }
+  /** Shortens the description to fit. The source line is dropped only if too little of the description would remain. */
+  shorten([text, source], room, style) {
+    if (source && this.measure([text.slice(0, 12) + '…', source], style) > room) source = '';
+    if (this.measure([text, source], style) <= room) return [text, source];
+    let low = 0, high = text.length;
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if (this.measure([text.slice(0, middle) + '…', source], style) <= room) low = middle; else high = middle;
+    }
+    return low < 4 ? null : [text.slice(0, low) + '…', source];
+  }
+  /** Adds a text that begins at x, or ends there if the direction is -1. Returns its right edge, or x if there is no room. */
+  add(texts, x, y, style, direction = 1) {
+    const room = Math.min(this.room(x, y, direction), style.most || Infinity);
+    if (room < 12 || (room < (style.least || 0) && this.measure(texts, style) > room)) return x;
+    const shown = this.shorten(texts, room, style);
+    if (!shown) return x;
+    const pen = this.pen, width = this.measure(shown, style), left = direction > 0 ? x : x - width;
+    this.boxes.push({left: left - 2, top: y - 7, width: width + 4, height: 14, event: style.event});
+    if (style.isBoxed || style.isBold) {
+      pen.fillStyle = this.colour.paper;
+      pen.fillRect(left - 2, y - 8, width + 4, style.isBold ? 14 : 16);
+    }
+    pen.fillStyle = style.colour;
+    pen.fillText(shown[0], left, y + 4);
+    pen.fillStyle = this.colour.accent;
+    if (shown[1]) pen.fillText(shown[1], left + pen.measureText(shown[0] + '  ').width, y + 4);
+    return left + width;
+  }
+  /** Adds a text next to a point: on the right if it fits there, and otherwise on the side with more room. */
+  addBeside(texts, x, y, gap, style) {
+    const right = this.room(x + gap, y, 1), left = this.room(x - gap, y, -1);
+    const direction = right >= Math.min(left, this.measure(texts, style)) ? 1 : -1;
+    this.add(texts, x + direction * gap, y, {...style, most: 560}, direction);
+  }
+  /** Adds a text at the first free place of an interval. */
+  addWithin(texts, from, to, y, style) {
+    for (let x = from; x < to - 20; x += 12) {
+      if (this.add(texts, x, y, {...style, least: Math.min(to - x - 1, 60), most: to - x}) > x) return;
+    }
+  }
+  addCentred(text, x, y, style) {
+    const width = this.measure([text], style), left = Math.max(4, Math.min(this.width - width - 5, x - width / 2));
+    if (this.room(left - 8, y, 1) >= width + 8 && this.room(left + width, y, 1) > (x > this.width - width ? -4 : 6)) this.add([text], left, y, style);
+  }
+}
+
 class Chart {
   constructor(run, parent, title) {
     this.run = run;
@@ -121,11 +230,12 @@ class Chart {
     this.canvas = document.createElement('canvas');
     this.canvas.tabIndex = 0;
     this.canvas.setAttribute('role', 'img');
-    this.canvas.setAttribute('aria-label', 'What happened on each node, in time. The same is listed below.');
+    this.canvas.setAttribute('aria-label', 'Timeline of each node. The same events are listed below.');
     this.map = document.createElement('canvas');
     this.map.className = 'map';
     box.append(this.canvas, this.map);
     parent.append(box);
+    this.width = box.clientWidth;
     this.setScale(true);
     this.listen();
   }
@@ -133,19 +243,18 @@ class Chart {
     this.scale = new Scale(this.run, even);
     this.fit();
   }
-  /** Shows what led to the violation, with that in the centre. */
+  /** Fills the width with the events that led to the failure, or with the last of them if their numbers would overlap. */
   fit() {
-    const run = this.run;
-    if (run.violation < 0) {
-      this.view = [this.scale.from, this.scale.to];
-      return;
+    const run = this.run, scale = this.scale, width = this.canvas.parentElement.clientWidth;
+    let from = scale.from, to = run.violation < 0 ? scale.to : this.place(run.violation);
+    if (scale.even) {
+      from = Math.max(from, to - (width - 40) / (run.programs ? 24 : 26));
+    } else if (run.slice.length > 1) {
+      from = Math.min(this.place(run.slice[0]), to - 0.001);
     }
-    const centre = this.place(run.violation);
-    const first = run.slice.find(i => run.kind(i) !== 'nemesis');
-    const all = (centre - this.place(first === undefined ? run.violation : first)) * 1.05;
-    const room = this.canvas.parentElement.clientWidth / 2 / 26; // steps that can be told apart
-    const half = this.scale.even ? Math.max(4, Math.min(all, room)) : Math.max(0.001, all);
-    this.view = [centre - half, centre + half];
+    const margin = (to - from) * 20 / (width - 40);
+    this.view = [from - (from === scale.from ? 0 : margin), to + (run.violation < 0 ? 0 : margin)];
+    this.isFitted = true;
   }
   place(i) {
     const at = this.run.sliceAt.get(i);
@@ -158,16 +267,18 @@ class Chart {
     const wide = this.view[1] - this.view[0];
     const real = Math.min(most, Math.max(least, wide * factor)) / wide;
     this.view = this.view.map(end => at + (end - at) * real);
+    this.isFitted = false;
     draw();
   }
   move(share) {
     const by = share * (this.view[1] - this.view[0]);
     this.view = this.view.map(end => end + by);
+    this.isFitted = false;
     draw();
   }
   show(i) {
     const at = this.place(i), [from, to] = this.view;
-    if (at < from + (to - from) * 0.08 || at > to - (to - from) * 0.08) {
+    if (this.x(at) < RADIUS || this.x(at) > this.width - RADIUS) {
       const half = (to - from) / 2;
       this.view = [at - half, at + half];
     }
@@ -210,14 +321,15 @@ class Chart {
       draw();
     });
   }
-  /** The event nearest to a point; those of the slice are easier to hit. */
+  /** Selects the event nearest to a point. Numbered events are easier to hit. */
   choose(x, y) {
+    const label = this.labels.at(x, y);
+    if (label !== undefined) return select(this, label);
     let best = -1, least = 40 * 40;
     const run = this.run;
     const consider = (i, ease) => {
-      const lane = run.lanes[MESSAGES.has(run.kind(i)) && run.kind(i) !== 'send' ? run.o[i] : run.s[i]];
-      const dx = this.x(this.place(i)) - x, dy = (lane ? lane.y + lane.h / 2 : FAULTS) - y;
-      const far = (dx * dx + dy * dy / 4) / ease;
+      const dx = this.x(this.place(i)) - x, dy = run.middle(i) - y;
+      const far = (dx * dx + dy * dy / (run.programs ? 1 : 4)) / ease;
       if (far < least) { least = far; best = i; }
     };
     run.slice.forEach(i => consider(i, 6));
@@ -237,7 +349,7 @@ class Chart {
     const pen = canvas.getContext('2d');
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
     pen.clearRect(0, 0, width, height);
-    pen.font = '12px system-ui, sans-serif';
+    pen.font = FONT;
     this.width = width;
     return pen;
   }
@@ -245,22 +357,31 @@ class Chart {
     const run = this.run, pen = this.prepare(this.canvas, run.height);
     const colour = Object.fromEntries(
       ['ink', 'soft', 'rule', 'bad', 'accent', 'leader', 'candidate', 'member', 'down', 'fault', 'client', 'paper'].map(name => [name, css(name)]));
+    this.labels = new Labels(pen, this.width, colour);
     this.drawLanes(pen, colour);
     this.drawFaults(pen, colour);
     this.drawEvents(pen, colour);
     this.drawSlice(pen, colour);
-    this.drawTimes(pen, colour);
+    this.drawLabels(colour);
+    this.drawTimes(colour);
     this.drawMap(colour);
+  }
+  /** Returns the left and right edge of a state, or null if it is not in view. */
+  span(state) {
+    const from = Math.max(-5, this.x(this.scale.place(state.from)));
+    const to = state.to === this.run.end && !state.ended ? this.width + 5 : Math.min(this.width + 5, this.x(this.scale.place(state.to)));
+    return to < 0 || from > this.width ? null : [from, to];
   }
   drawLanes(pen, colour) {
     for (const lane of this.run.lanes) {
       for (const state of lane.states) {
-        const from = Math.max(-5, this.x(this.scale.place(state.from))), to = Math.min(this.width + 5, this.x(this.scale.place(state.to)));
-        if (to < 0 || from > this.width) continue;
+        const [from, to] = this.span(state) || [];
+        if (from === undefined) continue;
         if (state.style === 'down') {
+          const y = lane.y + (this.run.programs ? STATE : lane.h / 2);
           pen.strokeStyle = colour.down;
           pen.setLineDash([2, 4]);
-          line(pen, from, lane.y + lane.h / 2, to, lane.y + lane.h / 2);
+          line(pen, from, y, to, y);
           pen.setLineDash([]);
         } else {
           pen.fillStyle = colour[state.style];
@@ -268,21 +389,33 @@ class Chart {
           pen.fillStyle = colour.paper;
           pen.fillRect(from, lane.y, 1, lane.h);
         }
-        if (to - from > 30) {
-          pen.save();
-          pen.beginPath();
-          pen.rect(from, lane.y, to - from - 2, lane.h);
-          pen.clip();
-          pen.fillStyle = colour.soft;
-          pen.fillText(state.label, Math.max(4, from + 4), lane.y + (state.style === 'down' ? lane.h / 2 - 5 : lane.client ? 16 : 12));
-          pen.restore();
-        }
       }
-      pen.fillStyle = colour.ink;
-      pen.font = '600 12px system-ui, sans-serif';
-      pen.fillText(lane.name, 4, lane.y - 4);
-      pen.font = '12px system-ui, sans-serif';
     }
+  }
+  /** Adds texts in order of importance. A text is shortened or omitted where it would cover an earlier one. */
+  drawLabels(colour) {
+    const run = this.run, labels = this.labels;
+    const texts = i => [run.text(i), run.line(i)];
+    for (const lane of run.lanes) labels.add([lane.name], 4, lane.y - 10, {colour: colour.ink, isBold: true});
+    for (const i of run.slice) {
+      const x = this.x(this.place(i)), ink = i === run.violation ? colour.bad : colour.ink;
+      if (x < 0 || x > this.width || (!run.programs && run.lane(i))) continue;
+      labels.addBeside(texts(i), x, run.middle(i), RADIUS + 4, {colour: ink, isBoxed: true, event: i});
+    }
+    for (const lane of run.lanes) {
+      for (const state of lane.states) {
+        const [from, to] = this.span(state) || [], y = lane.y + (lane.client || run.programs ? 12 : 9);
+        if (to - from > 24) labels.addWithin([state.label], Math.max(4, from + 4), to - 2, y, {colour: colour.soft});
+      }
+    }
+    // Each track gets a label whenever the previous one has ended.
+    const next = new Map();
+    this.visible(i => {
+      const y = run.middle(i), x = this.x(this.place(i));
+      const isLabelled = run.kind(i) === 'nemesis' || (run.track(i) !== undefined && !['network', 'file'].includes(run.kind(i)));
+      if (!isLabelled || run.sliceAt.has(i) || x < (next.get(y) || 0)) return;
+      next.set(y, labels.add(texts(i), x - 1, y, {colour: colour.soft, least: 130, most: 420, event: i}) + 14);
+    });
   }
   drawFaults(pen, colour) {
     for (const [from, to, lanes] of this.run.faults) {
@@ -301,24 +434,32 @@ class Chart {
   drawEvents(pen, colour) {
     const run = this.run, found = searched;
     const seen = new Set();
-    const lines = {soft: new Path2D(), bad: new Path2D(), ticks: new Path2D(), syncs: new Path2D(), taken: new Path2D()};
+    const lines = {soft: new Path2D(), bad: new Path2D(), ticks: new Path2D(), syncs: new Path2D(), taken: new Path2D(), dots: new Path2D()};
+    const marked = new Set();
     this.visible(i => {
-      const kind = run.kind(i), lane = run.lanes[run.s[i]];
+      const kind = run.kind(i), lane = run.lane(i);
       if (!lane) return;
-      const x = this.x(this.place(i));
-      if (kind === 'write' || kind === 'sync') {
-        const path = kind === 'sync' ? lines.syncs : lines.ticks;
-        path.moveTo(x, lane.y + lane.h);
-        path.lineTo(x, lane.y + lane.h - (kind === 'sync' ? 9 : 5));
-      } else if (kind === 'lost') {
-        cross(lines.taken, x, lane.y + lane.h - 5);
-      } else if (MESSAGES.has(kind) && kind !== 'send') {
-        const place = (Math.round(x / 2) * 64 + run.s[i]) * 64 + run.o[i]; // more in one place cannot be told apart
+      const x = this.x(this.place(i)), track = run.track(i), bottom = track === undefined ? lane.y + lane.h : track + 9;
+      if (MESSAGES.has(kind) && kind !== 'send') {
+        const place = (Math.round(x / 2) * 64 + run.s[i]) * 64 + run.o[i]; // messages in one place look the same
         if (!seen.has(place)) this.trace(kind === 'arrive' ? lines.soft : lines.bad, i);
         seen.add(place);
       }
+      const mark = (Math.round(x) * 4096 + bottom) * 256 + run.k[i];
+      if (marked.has(mark)) return;
+      marked.add(mark);
+      if (kind === 'lost' || kind === 'timeout') {
+        cross(lines.taken, x, bottom - 5);
+      } else if (kind === 'log') {
+        lines.dots.moveTo(x + 2, bottom - 4);
+        lines.dots.arc(x, bottom - 4, 2, 0, 7);
+      } else if (kind === 'write' || kind === 'sync' || track !== undefined) {
+        const path = kind === 'sync' ? lines.syncs : lines.ticks;
+        path.moveTo(x, bottom);
+        path.lineTo(x, bottom - (kind === 'sync' ? 9 : kind === 'network' || kind === 'file' ? 2 : 6));
+      }
     });
-    const alpha = seen.size > 1000 ? 0.12 : seen.size > 200 ? 0.25 : 0.45;
+    const alpha = seen.size > 1000 ? 0.12 : seen.size > 200 ? 0.2 : 0.4;
     pen.globalAlpha = alpha;
     pen.strokeStyle = colour.soft;
     pen.stroke(lines.soft);
@@ -327,6 +468,8 @@ class Chart {
     pen.globalAlpha = 0.6;
     pen.strokeStyle = colour.soft;
     pen.stroke(lines.ticks);
+    pen.fillStyle = colour.soft;
+    pen.fill(lines.dots);
     pen.globalAlpha = 1;
     pen.strokeStyle = colour.accent;
     pen.stroke(lines.syncs);
@@ -335,19 +478,19 @@ class Chart {
     if (found && found.chart === this) {
       pen.fillStyle = colour.fault;
       for (const i of found.events) {
-        const lane = run.lanes[run.s[i]], x = this.x(this.place(i));
+        const lane = run.lane(i), x = this.x(this.place(i));
         if (x >= 0 && x <= this.width) pen.fillRect(x - 2, lane ? lane.y + lane.h - 4 : 2, 4, 4);
       }
     }
   }
-  /** Draws a message from where it was sent to where it ended. */
+  /** Adds a line from the sender of a message to where the message ended. */
   trace(path, i) {
     const run = this.run, from = run.lanes[run.s[i]], to = run.lanes[run.o[i]], sent = run.c[i] - 1;
-    if (!from || !to) return;
+    if (!from || !to || from === to) return;
     const isSent = sent >= 0 && run.kind(sent) === 'send' && run.s[sent] === run.s[i] && run.o[sent] === run.o[i];
     const x0 = this.x(isSent ? this.place(sent) : this.place(i)), x1 = this.x(this.place(i));
     const down = to.y > from.y, y0 = down ? from.y + from.h : from.y, y1 = down ? to.y : to.y + to.h;
-    const arrives = !AWAY.has(run.kind(i)), share = arrives ? 1 : 0.5;
+    const arrives = !AWAY.has(run.kind(i)) && run.kind(i) !== 'send', share = arrives ? 1 : 0.5;
     const x = x0 + (x1 - x0) * share, y = y0 + (y1 - y0) * share;
     path.moveTo(x0, y0);
     path.lineTo(x, y);
@@ -355,91 +498,60 @@ class Chart {
     return [x0, y0, x, y];
   }
   drawSlice(pen, colour) {
-    const run = this.run;
+    const run = this.run, centre = i => [this.x(this.place(i)), run.middle(i)];
+    const colourOf = i => i === run.violation ? colour.bad : run.kind(i) === 'nemesis' ? colour.fault : colour.accent;
     pen.lineWidth = 2;
-    const centre = i => {
-      const lane = run.lanes[run.kind(i) === 'arrive' ? run.o[i] : run.s[i]];
-      return [this.x(this.place(i)), lane ? lane.y + lane.h - 15 : FAULTS];
-    };
     run.slice.forEach((i, at) => {
-      pen.strokeStyle = colour.accent;
-      const [x, y] = centre(i);
       if (MESSAGES.has(run.kind(i))) {
-        const path = new Path2D(), ends = this.trace(path, i);
-        pen.strokeStyle = AWAY.has(run.kind(i)) ? colour.bad : colour.accent;
+        const end = run.arrival.get(i) ?? i, path = new Path2D(), ends = this.trace(path, end);
+        pen.strokeStyle = run.kind(end) === 'arrive' || run.kind(end) === 'hold' ? colour.accent : colour.bad;
         pen.stroke(path);
-        if (ends && run.kind(i) === 'arrive') arrow(pen, ends);
+        if (ends && run.kind(end) === 'arrive') arrow(pen, ends);
+        return;
       }
-      pen.globalAlpha = 0.7;
+      pen.strokeStyle = colour.accent;
+      pen.globalAlpha = 0.6;
       pen.setLineDash([3, 3]);
-      for (const why of run.why[at]) {
-        const [a, b] = centre(why);
-        if (!MESSAGES.has(run.kind(i))) line(pen, a, b, x, y);
-      }
+      for (const why of run.why[at]) line(pen, ...centre(why), ...centre(i));
       pen.setLineDash([]);
       pen.globalAlpha = 1;
     });
-    run.slice.forEach((i, at) => {
-      const [x, y] = centre(i);
-      if (x < -12 || x > this.width + 12) return;
-      pen.fillStyle = i === run.violation ? colour.bad : run.kind(i) === 'nemesis' ? colour.fault : colour.accent;
+    for (const [i, stroke, dash] of [[run.violation, colour.bad, []], [run.difference, colour.fault, [6, 4]]]) {
+      if (i < 0) continue;
+      pen.strokeStyle = stroke;
+      pen.setLineDash(dash);
+      line(pen, centre(i)[0], FAULTS, centre(i)[0], run.height);
+    }
+    pen.setLineDash([]);
+    // Later events win where two numbers would overlap. The other event becomes a dot.
+    const numbers = run.slice.map((i, at) => [i, at + 1, ...centre(i)]).reverse()
+      .map(step => [...step, this.labels.reserve(step[2] - RADIUS, step[3] - RADIUS, 2 * RADIUS, 2 * RADIUS)]);
+    for (const [i, number, x, y, isFree] of numbers.sort((a, b) => a[4] - b[4])) {
+      pen.fillStyle = colourOf(i);
       pen.beginPath();
-      pen.arc(x, y, 10, 0, 7);
+      pen.arc(x, y, isFree ? RADIUS : 3, 0, 7);
       pen.fill();
       pen.fillStyle = colour.paper;
       pen.font = '600 11px system-ui, sans-serif';
-      pen.textAlign = 'center';
-      pen.fillText(at + 1, x, y + 4);
-      pen.textAlign = 'start';
-      pen.font = '12px system-ui, sans-serif';
-    });
-    if (run.violation >= 0) this.drawViolation(pen, colour);
+      if (isFree) pen.fillText(number, x - pen.measureText(number).width / 2, y + 4);
+    }
     if (chosen.chart === this && chosen.event >= 0) {
-      const [x, y] = centre(chosen.event);
       pen.strokeStyle = colour.ink;
       pen.beginPath();
-      pen.arc(x, y, 14, 0, 7);
+      pen.arc(...centre(chosen.event), RADIUS + 2, 0, 7);
       pen.stroke();
-    }
-    if (this.run.difference >= 0) {
-      pen.strokeStyle = colour.fault;
-      pen.setLineDash([6, 4]);
-      const x = this.x(this.place(this.run.difference));
-      line(pen, x, 0, x, run.height);
-      pen.setLineDash([]);
     }
     pen.lineWidth = 1;
   }
-  /** The instant at which it went wrong; a run ends there, so that there is room for what did. */
-  drawViolation(pen, colour) {
-    const run = this.run, x = this.x(this.place(run.violation));
-    pen.strokeStyle = colour.bad;
-    line(pen, x, FAULTS - 10, x, run.height);
-    const room = this.width - x - 32;
-    if (room < 110) return;
-    pen.fillStyle = colour.bad;
-    let row = '', y = TOP + 14;
-    for (const word of (data.broken + ' ').split(/(?<= )/)) {
-      if (pen.measureText(row + word).width > room && row) {
-        pen.fillText(row, x + 22, y);
-        row = '';
-        y += 16;
-        if (y > run.height - 6) return;
-      }
-      row += word;
-    }
-    pen.fillText(row, x + 22, y);
-  }
-  drawTimes(pen, colour) {
+  drawTimes(colour) {
+    const run = this.run, timeAt = x => this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0]));
     const count = Math.max(2, Math.floor(this.width / 160));
-    pen.fillStyle = colour.soft;
-    for (let i = 0; i < count; i++) {
-      const x = (i + 0.5) / count * this.width;
-      const time = this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0]));
-      pen.textAlign = 'center';
-      if (time >= 0 && time < this.run.end) pen.fillText(ms(time) + ' ms', x, 12);
+    const numbered = run.slice.map(i => [this.x(this.place(i)), run.t[i]]).filter(([x]) => x >= 0 && x <= this.width).reverse();
+    const regular = Array.from({length: count}, (_, i) => (i + 0.5) / count * this.width).map(x => [x, timeAt(x)]);
+    const isFine = timeAt(this.width) - timeAt(0) < 2e7;
+    for (const [x, time] of this.scale.even && numbered.length > 1 ? numbered : regular) {
+      if (time >= 0 && time <= run.end) this.labels.addCentred(run.clock(time, isFine), x, 9, {colour: colour.soft});
     }
-    pen.textAlign = 'start';
   }
   drawMap(colour) {
     const width = this.width, pen = this.prepare(this.map, 26), wide = this.scale.to - this.scale.from;
@@ -490,12 +602,14 @@ function button(chart, i, number) {
   const run = chart.run, item = document.createElement('li'), press = document.createElement('button');
   press.type = 'button';
   press.dataset.event = i;
-  const mark = document.createElement('span'), text = document.createElement('span'), at = document.createElement('span');
+  const [mark, text, at, source] = Array.from({length: 4}, () => document.createElement('span'));
   mark.className = 'number';
   mark.textContent = number;
   at.className = 'at';
-  at.textContent = ms(run.t[i]) + ' ms  ' + run.who(i) + ' ';
-  text.append(at, run.text(i));
+  at.textContent = run.clock(run.t[i]) + '  ' + run.who(i) + ' ';
+  source.className = 'source';
+  source.textContent = run.source(i).split('\n')[0];
+  text.append(at, run.text(i), source);
   if (i === run.violation) item.className = 'end';
   press.append(mark, text);
   press.addEventListener('click', () => select(chart, i));
@@ -503,18 +617,35 @@ function button(chart, i, number) {
   return item;
 }
 
-function select(chart, i) {
-  chosen.chart = chart;
-  chosen.event = i;
-  const run = chart.run;
-  $('what').textContent = ms(run.t[i]) + ' ms  ' + run.who(i) + '  ' + run.text(i);
+/** Returns the causes and the effects of an event. */
+function related(run, i) {
   const at = run.sliceAt.get(i);
   const causes = at === undefined ? (run.c[i] ? [run.c[i] - 1] : []) : run.why[at];
-  const effects = [];
-  run.slice.forEach((event, place) => { if (run.why[place].includes(i)) effects.push(event); });
+  const effects = run.slice.filter((event, place) => run.why[place].includes(i));
   for (let next = i + 1; next < run.n && effects.length < 12; next++) {
     if (run.c[next] === i + 1 && !effects.includes(next)) effects.push(next);
   }
+  return [causes, effects];
+}
+
+/** Returns the nearest earlier and later events on the same machine, or on any machine for a global event. */
+function neighbours(run, i) {
+  const [before, after] = [-1, 1].map(by => {
+    const found = [];
+    for (let next = i + by; next >= 0 && next < run.n && found.length < 5; next += by) {
+      if (!run.lane(i) || run.lane(next) === run.lane(i)) found.push(next);
+    }
+    return found;
+  });
+  return [before.reverse(), after];
+}
+
+function select(chart, i) {
+  chosen.chart = chart;
+  chosen.event = i;
+  const run = chart.run, [causes, effects] = (run.programs ? neighbours : related)(run, i);
+  $('what').textContent = run.clock(run.t[i], true) + '  ' + run.who(i) + '  ' + run.text(i);
+  $('source').textContent = run.source(i);
   $('causes').replaceChildren(...causes.map(cause => button(chart, cause, '←')));
   $('effects').replaceChildren(...effects.map(effect => button(chart, effect, '→')));
   document.querySelectorAll('#steps button').forEach(step =>
@@ -523,27 +654,27 @@ function select(chart, i) {
   selectTime(chart, run.t[i]);
 }
 
-/** Shows how every node stood at an instant. */
+/** Shows the state of every node at an instant. */
 function selectTime(chart, time) {
-  $('instant').textContent = 'At ' + ms(time) + ' ms';
+  $('instant').textContent = 'State at ' + chart.run.clock(time);
   $('states').replaceChildren(...chart.run.lanes.map(lane => {
     const row = document.createElement('tr'), name = document.createElement('th'), state = document.createElement('td');
     const now = chart.run.stateAt(lane, time);
     name.textContent = lane.name;
-    state.textContent = now ? now.label : lane.client ? 'asks for nothing' : 'not started';
+    state.textContent = now ? now.label : lane.client ? 'idle' : 'not started';
     row.append(name, state);
     return row;
   }));
   draw();
 }
 
-/** Goes to the event before or after the chosen one that has to do with it. */
+/** Selects the previous or next numbered event, or else a related event. */
 function step(by) {
   const {chart, event} = chosen, slice = chart.run.slice, at = chart.run.sliceAt.get(event);
   if (at !== undefined) select(chart, slice[Math.min(slice.length - 1, Math.max(0, at + by))]);
   else if (event < 0 && slice.length) select(chart, slice[by > 0 ? 0 : slice.length - 1]);
   else {
-    const next = document.querySelector(by < 0 ? '#causes button' : '#effects button');
+    const next = document.querySelector(by < 0 ? '#causes li:last-child button' : '#effects button');
     if (next) next.click();
   }
 }
@@ -559,7 +690,7 @@ function search(by) {
   if (!searched || searched.words !== words || searched.chart !== chart) {
     const texts = new Set(), events = [];
     run.texts.forEach((text, i) => { if (text.toLowerCase().includes(words)) texts.add(i); });
-    for (const i of run.order) if (texts.has(run.x[i]) || run.kind(i) === words) events.push(i);
+    for (const i of run.order) if (texts.has(run.x[i]) || texts.has(run.f[i]) || run.kind(i) === words) events.push(i);
     searched = {words, chart, events, at: by > 0 ? -1 : 0};
   }
   const count = searched.events.length;
@@ -572,6 +703,7 @@ function search(by) {
 }
 
 $('steps').replaceChildren(...charts[0].run.slice.map((i, at) => button(charts[0], i, at + 1)));
+$('steps').parentElement.hidden = !charts[0].run.slice.length;
 $('in').addEventListener('click', () => charts.forEach(chart => chart.zoom(0.6)));
 $('out').addEventListener('click', () => charts.forEach(chart => chart.zoom(1 / 0.6)));
 $('fit').addEventListener('click', () => { charts.forEach(chart => chart.fit()); draw(); });
@@ -598,7 +730,10 @@ if ($('history')) {
   });
   $('close').addEventListener('click', () => document.querySelector('dialog').close());
 }
-window.addEventListener('resize', draw);
+window.addEventListener('resize', () => {
+  charts.filter(chart => chart.isFitted).forEach(chart => chart.fit());
+  draw();
+});
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', draw);
 const run = charts[0].run;
 if (run.violation >= 0) select(charts[0], run.violation); else selectTime(charts[0], run.end);

@@ -1,0 +1,149 @@
+package dev.ariadne.sim.story;
+
+import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.Origin;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Builds the timeline of a run with machines. It shows what the programs did, instead of the packets and disk jobs that simulate it. */
+final class ProgramTimeline {
+    /** The events of machines that have no activity of their own. */
+    private static final ImmutableSet<String> SHOWN =
+            ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss");
+
+    private static final ImmutableSet<String> EFFECTS = ImmutableSet.of("crash", "pause", "resume", "power-loss");
+    private static final int FAULTS_MAX = 6;
+    private static final int LAST_ACTIVITIES = 8;
+    private static final int TEXT_MAX = 300;
+
+    private final Chronicle chronicle;
+
+    /** The data that each end of a connection has sent, by its position in the stream. */
+    private final Map<Sender, TreeMap<Long, Activity>> sent = new LinkedHashMap<>();
+
+    private record Sender(int machine, int peer, long connection) {}
+
+    private ProgramTimeline(Chronicle chronicle) {
+        this.chronicle = chronicle;
+    }
+
+    /** @param title describes the violation */
+    static Timeline of(Chronicle chronicle, List<Cause> causes, String title) {
+        return new ProgramTimeline(chronicle).build(causes, title);
+    }
+
+    private Timeline build(List<Cause> causes, String title) {
+        Sentences sentences = new Sentences(chronicle::nameOf);
+        List<Entry> entries = new ArrayList<>();
+        TreeSet<Integer> keys = new TreeSet<>();
+        keyActivities(causes).forEach(activity -> keys.add(-activity.number()));
+        Timeline.limit(chronicle.activities(), activity -> keys.contains(-activity.number()))
+                .forEach(activity -> entries.add(entry(activity)));
+        List<Event> events = chronicle.events().stream().filter(this::isShown).toList();
+        keyEvents(events).forEach(event -> keys.add(event.number()));
+        for (Event event : Timeline.limit(events, Chronicle::isChange)) {
+            entries.add(
+                    event.kind().equals("violation")
+                            ? new Entry(event.number(), 0, event.time(), event.kind(), 0, 0, title, "")
+                            : Entry.of(event, sentences));
+        }
+        entries.sort(Comparator.comparingLong(Entry::time).thenComparingInt(ProgramTimeline::rank));
+        Map<Integer, List<Integer>> steps = new LinkedHashMap<>();
+        entries.stream()
+                .filter(entry -> keys.contains(entry.key()))
+                .forEach(entry ->
+                        steps.put(entry.key(), keys.contains(entry.cause()) ? List.of(entry.cause()) : List.of()));
+        return new Timeline(entries, steps);
+    }
+
+    /** Orders the entries of one instant: faults and their effects, then activities, then the end of the process and of the run. */
+    private static int rank(Entry entry) {
+        if (entry.kind().equals("violation")) {
+            return 3;
+        }
+        return entry.key() < 0 ? 1 : List.of("halt", "fail").contains(entry.kind()) ? 2 : 0;
+    }
+
+    private boolean isShown(Event event) {
+        return SHOWN.contains(event.kind())
+                || event.subject() == 0
+                || (!MachineLogs.isMachine(chronicle, event.subject())
+                        && (event.isOfMessage() || Chronicle.isChange(event)));
+    }
+
+    /** Returns the evidence for the likely cause, or else the last activities of a failed run. */
+    private List<Activity> keyActivities(List<Cause> causes) {
+        List<Activity> all = chronicle.activities();
+        if (chronicle.violation().isEmpty()) {
+            return List.of();
+        }
+        return causes.isEmpty() || causes.get(0).activities().isEmpty()
+                ? last(all, LAST_ACTIVITIES)
+                : last(causes.get(0).activities(), Timeline.STEPS_MAX - 2 * FAULTS_MAX);
+    }
+
+    /** Returns the last faults, what they did to processes, and the violation. */
+    private List<Event> keyEvents(List<Event> events) {
+        List<Event> key = new ArrayList<>();
+        chronicle.violation().ifPresent(end -> {
+            key.addAll(last(events.stream().filter(e -> e.kind().equals("nemesis")).toList(), FAULTS_MAX));
+            key.addAll(last(events.stream().filter(e -> EFFECTS.contains(e.kind())).toList(), FAULTS_MAX));
+            key.add(end);
+        });
+        return key;
+    }
+
+    private Entry entry(Activity activity) {
+        int key = -activity.number();
+        String text = Abbreviation.middle(activity.description(), TEXT_MAX);
+        String source = source(activity.origin());
+        String kind = kind(activity.kind());
+        int machine = activity.machine();
+        int peer = activity.peer();
+        if (kind.equals("arrive")) {
+            TreeMap<Long, Activity> stream = sent.get(new Sender(peer, machine, activity.id()));
+            Map.Entry<Long, Activity> origin = stream == null ? null : stream.floorEntry(activity.position());
+            int cause = origin == null ? 0 : -origin.getValue().number();
+            return new Entry(key, cause, activity.time(), kind, peer, machine, text, source);
+        } else if (kind.equals("send")) {
+            sent.computeIfAbsent(new Sender(machine, peer, activity.id()), any -> new TreeMap<>())
+                    .put(activity.position(), activity);
+            return new Entry(key, 0, activity.time(), kind, machine, peer, text, source);
+        }
+        return new Entry(key, 0, activity.time(), kind, machine, 0, text, source);
+    }
+
+    /** Returns the name by which the page's script chooses a track and a symbol. */
+    private static String kind(Activity.Kind kind) {
+        return switch (kind) {
+            case REQUEST, RESPONSE -> "send";
+            case RECEIVE -> "arrive";
+            case WRITE, TRUNCATE, RENAME, DELETE, CREATE -> "write";
+            case SYNC -> "sync";
+            case LOST_DATA, LOST_NAME, LOST_BUFFER -> "lost";
+            case TIMEOUT -> "timeout";
+            default -> kind.category().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    /** Returns the source line and the thread, followed by one line for each caller. */
+    private static String source(Origin origin) {
+        StringBuilder text = new StringBuilder(origin.toString());
+        origin.frames().stream().skip(1).forEach(frame -> text.append("\ncalled from ").append(Origin.line(frame)));
+        return text.toString();
+    }
+
+    private static <T> List<T> last(List<T> all, int count) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+}
