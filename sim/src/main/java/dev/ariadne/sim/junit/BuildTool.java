@@ -3,6 +3,7 @@ package dev.ariadne.sim.junit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The tool that runs the tests, and its syntax for running one test with options. */
 enum BuildTool {
@@ -32,18 +33,22 @@ enum BuildTool {
      * @param options values by the names of their system properties
      */
     String line(String type, String shortType, String method, Map<String, String> options) {
-        StringBuilder properties = new StringBuilder();
+        String properties = properties(options);
         StringBuilder variables = new StringBuilder();
-        options.forEach((name, value) -> {
-            String property = "-D" + name + "=" + value;
-            properties.append(' ').append(this == IDE ? property : quoted(property));
-            variables.append(Options.variable(name)).append('=').append(quoted(value)).append(' ');
-        });
+        options.forEach((name, value) -> variables.append(Options.variable(name) + "=" + quoted(value) + " "));
         return switch (this) {
             case MAVEN -> maven() + quoted("-Dtest=" + shortType + "#" + method) + properties;
             case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
             case IDE -> "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
         };
+    }
+
+    /** Returns the options as {@code -D} arguments, each after a space. */
+    String properties(Map<String, String> options) {
+        return options.entrySet().stream()
+                .map(option -> "-D" + option.getKey() + "=" + option.getValue())
+                .map(argument -> " " + (this == IDE ? argument : quoted(argument)))
+                .collect(Collectors.joining());
     }
 
     private static String quoted(String word) {

@@ -26,8 +26,15 @@ record ReplayLine(Class<?> testClass, String method, Map<String, String> options
         return new ReplayLine(testClass, method, more);
     }
 
-    /** Returns the command for the tool that runs the tests, followed by the current Git commit if there is one. */
+    /**
+     * Returns the command for the tool that runs the tests, followed by the current Git commit if there is one. Another launcher can put its
+     * own command in the system property {@code sim.command}.
+     */
     String text() {
+        String launcher = System.getProperty("sim.command");
+        if (launcher != null) {
+            return launcher + BuildTool.MAVEN.properties(options);
+        }
         String line = BuildTool.current().line(testClass.getName(), nameOf(testClass), method, options);
         String commit = commit();
         return commit.isEmpty() ? line : line + "    # on commit " + commit;

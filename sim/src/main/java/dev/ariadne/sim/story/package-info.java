@@ -1,5 +1,5 @@
 /**
- * What is told of a run that failed: the few events that led to it, as text for a terminal, and the whole of it as a page.
+ * Explains a failed run: its likely cause and the events that led to it as text, and the whole run as an HTML page.
  */
 @NullMarked
 package dev.ariadne.sim.story;
