@@ -32,6 +32,6 @@ final class SeedProgress implements Batch.Listener {
                 ended,
                 seeds,
                 failed,
-                ended == 0 ? "" : String.format(Locale.ROOT, ", %.0f s left", seconds / ended * (seeds - ended)));
+                ended == 0 || failed > 0 ? "" : String.format(Locale.ROOT, ", %.0f s left", seconds / ended * (seeds - ended)));
     }
 }

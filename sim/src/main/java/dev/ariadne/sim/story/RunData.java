@@ -102,7 +102,7 @@ final class RunData {
         return all.computeIfAbsent(text, any -> all.size());
     }
 
-    /** Returns the beginning, the end and the lanes of each fault. A fault without lanes affects all of them. */
+    /** Returns the beginning, the end, the lanes and the entry of each fault. A fault without lanes affects all of them. */
     private List<Object> faults() {
         long healed = chronicle.events().stream()
                 .filter(event -> event.kind().equals("heal"))
@@ -115,7 +115,7 @@ final class RunData {
                 Matcher lasts = LASTS.matcher(event.text());
                 long end = event.time() + (lasts.find() ? Long.parseLong(lasts.group(1)) : 0);
                 end = event.time() <= healed ? Math.min(end, healed) : end;
-                spans.add(List.of(event.time(), Math.max(event.time(), end), lanesOf(event.text())));
+                spans.add(List.of(event.time(), Math.max(event.time(), end), lanesOf(event.text()), index(event.number())));
             }
         }
         return spans;

@@ -75,10 +75,10 @@ class Run {
       const lane = this.lanes[this.s[i]];
       if (!lane) return;
       const last = lane.states[lane.states.length - 1];
-      if (last) last.to = this.t[i];
-      lane.states.push({from: this.t[i], to: this.end, style, label});
+      if (last && !last.ended) Object.assign(last, {to: this.t[i], last: i});
+      lane.states.push({from: this.t[i], first: i, to: this.end, style, label});
     };
-    const lives = new Map(), restarts = life => life > 1 ? ', start ' + life : '';
+    const lives = new Map(), restarts = life => life > 1 ? ', restart ' + (life - 1) : '';
     for (const i of this.order) {
       const kind = this.kind(i), text = this.text(i), lane = this.lanes[this.s[i]];
       const life = lives.get(this.s[i]) || 1;
@@ -99,7 +99,7 @@ class Run {
         set(i, 'client', text);
       } else if (kind === 'outcome' && lane) {
         const last = lane.states[lane.states.length - 1];
-        if (last) { last.to = this.t[i]; last.label += '  ⇒  ' + text; last.ended = true; }
+        if (last) { last.to = this.t[i]; last.last = i; last.label += '  ⇒  ' + text; last.ended = true; }
       }
     }
   }
@@ -368,8 +368,8 @@ class Chart {
   }
   /** Returns the left and right edge of a state, or null if it is not in view. */
   span(state) {
-    const from = Math.max(-5, this.x(this.scale.place(state.from)));
-    const to = state.to === this.run.end && !state.ended ? this.width + 5 : Math.min(this.width + 5, this.x(this.scale.place(state.to)));
+    const from = Math.max(-5, this.x(this.place(state.first)));
+    const to = Math.min(this.width + 5, state.last === undefined ? Infinity : this.x(this.place(state.last)));
     return to < 0 || from > this.width ? null : [from, to];
   }
   drawLanes(pen, colour) {
@@ -418,8 +418,8 @@ class Chart {
     });
   }
   drawFaults(pen, colour) {
-    for (const [from, to, lanes] of this.run.faults) {
-      const left = this.x(this.scale.place(from)), right = this.x(this.scale.place(Math.min(to, this.run.end)));
+    for (const [from, to, lanes, event] of this.run.faults) {
+      const left = this.x(event < 0 ? this.scale.place(from) : this.place(event)), right = this.x(this.scale.place(Math.min(to, this.run.end)));
       if (right < 0 || left > this.width) continue;
       const all = lanes.length ? lanes.map(lane => this.run.lanes[lane]) : this.run.lanes.filter(lane => !lane.client);
       pen.fillStyle = colour.fault;
@@ -546,12 +546,13 @@ class Chart {
   drawTimes(colour) {
     const run = this.run, timeAt = x => this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0]));
     const count = Math.max(2, Math.floor(this.width / 160));
-    const numbered = run.slice.map(i => [this.x(this.place(i)), run.t[i]]).filter(([x]) => x >= 0 && x <= this.width).reverse();
+    const numbered = run.slice.map(i => [this.x(this.place(i)), run.t[i]]).filter(([x]) => x >= 0 && x <= this.width);
     const regular = Array.from({length: count}, (_, i) => (i + 0.5) / count * this.width).map(x => [x, timeAt(x)]);
     const isFine = timeAt(this.width) - timeAt(0) < 2e7;
-    for (const [x, time] of this.scale.even && numbered.length > 1 ? numbered : regular) {
-      if (time >= 0 && time <= run.end) this.labels.addCentred(run.clock(time, isFine), x, 9, {colour: colour.soft});
-    }
+    const marks = (this.scale.even && numbered.length > 1 ? numbered : regular)
+      .filter(([, time]) => time >= 0 && time <= run.end).map(([x, time]) => [x, run.clock(time, isFine)])
+      .filter(([, text], at, all) => at === 0 || text !== all[at - 1][1]);
+    for (const [x, text] of marks.reverse()) this.labels.addCentred(text, x, 9, {colour: colour.soft});
   }
   drawMap(colour) {
     const width = this.width, pen = this.prepare(this.map, 26), wide = this.scale.to - this.scale.from;
