@@ -18,11 +18,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of a run, clicked through in a browser. */
+/** Operates the page of a run in a browser. */
 @Tag("live")
 @Timeout(300)
 class FailurePageTest {
     private static final List<Integer> WIDTHS = List.of(390, 1280, 2560);
+
+    /** Redraws the chart, and counts the pairs of texts whose measured rectangles intersect. */
+    private static final String OVERLAPS = """
+            (() => {
+              const pen = charts[0].canvas.getContext('2d'), texts = [];
+              pen.fillText = (text, x, y) => texts.push([x, x + pen.measureText(text).width, y]);
+              charts[0].draw();
+              delete pen.fillText;
+              charts[0].draw();
+              const meet = (a, b) => a !== b && a[0] < b[1] && b[0] < a[1] && Math.abs(a[2] - b[2]) < 12;
+              return texts.length < 5 ? -1 : texts.filter(a => texts.some(b => meet(a, b))).length;
+            })()""";
 
     @TempDir
     Path folder;
@@ -32,7 +44,7 @@ class FailurePageTest {
         assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
     }
 
-    /** A run that is said to have ended with a violation on node 2. */
+    /** Returns a run with an artificial violation on node 2. */
     private static Chronicle run() {
         Chronicle chronicle = new Chronicle();
         Trace trace = new Trace(chronicle);
@@ -110,13 +122,14 @@ class FailurePageTest {
                             .isEqualTo(isDark ? "rgb(18, 22, 27)" : "rgb(255, 255, 255)");
                     assertThat((Long) browser.evaluate("document.querySelector('canvas').clientWidth"))
                             .isGreaterThan(width - 60L);
+                    assertThat(browser.evaluate(OVERLAPS)).as("overlapping labels").isEqualTo(0L);
                     keep(browser, width + (isDark ? "-dark" : "-light"));
                 }
             }
         }
     }
 
-    /** For whoever wants to look at it. */
+    /** Saves a screenshot for manual inspection. */
     private static void keep(Browser browser, String name) throws Exception {
         Path screens = Path.of("target", "screens");
         Files.createDirectories(screens);

@@ -9,7 +9,8 @@ const FONT = '12px system-ui, sans-serif';
 /** The tracks of a machine's lane, from top to bottom, with the kinds of events on each. */
 const TRACKS = [['send', 'arrive', 'network', 'timeout'], ['write', 'sync', 'lost', 'file'], ['log'], ['thread', 'process']];
 const TRACK_OF = new Map(TRACKS.flatMap((kinds, track) => kinds.map(kind => [kind, track])));
-const fixed = (value, digits) => value.toLocaleString('en', {minimumFractionDigits: digits, maximumFractionDigits: digits});
+/** Formats a count of 10^-digits units. It rounds down, as the text reports do. */
+const fixed = (units, digits) => (Math.floor(units) / 10 ** digits).toLocaleString('en', {minimumFractionDigits: digits, maximumFractionDigits: digits});
 
 /** One run: its events in columns, and the lanes and states derived from them. */
 class Run {
@@ -43,7 +44,7 @@ class Run {
   }
   /** Formats a time: in seconds for programs on machines, as their reports do, and otherwise in milliseconds. */
   clock(time, isFine) {
-    return this.programs && this.end >= 1e8 ? fixed(time / 1e9, isFine ? 6 : 3) + ' s' : fixed(time / 1e6, 3) + ' ms';
+    return this.programs && this.end >= 1e8 ? (isFine ? fixed(time / 1e3, 6) : fixed(time / 1e6, 3)) + ' s' : fixed(time / 1e3, 3) + ' ms';
   }
   laneIndex(i) { return this.kind(i) === 'arrive' ? this.o[i] : this.s[i]; }
   lane(i) { return this.lanes[this.laneIndex(i)]; }
