@@ -9,8 +9,11 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +97,23 @@ class JunitResultsTest {
     @Test
     void machines_that_the_class_files_do_not_show_are_detected() {
         assertThat(run(HiddenUse.class, "calls_a_helper_by_reflection")).containsExactly("SUCCESSFUL 2 seeds: ");
+    }
+
+    @Test
+    void passing_test_lists_its_faults_and_operations() throws IOException {
+        assertThat(run("has_faults")).containsExactly("SUCCESSFUL 3 seeds: ");
+        assertThat(read("has_faults/report.txt"))
+                .contains("3 seeds passed", "Operations: ", "completed operations")
+                .containsPattern("Injected faults: \\d+ CRASH\n")
+                .contains("Requested but never happened: SYNC_FAILURE");
+    }
+
+    @Test
+    void test_fails_if_none_of_its_faults_happened() {
+        assertThat(run("has_no_effective_fault"))
+                .singleElement()
+                .asString()
+                .contains("FAILED", "None of the requested faults happened in 3 seeds", "SYNC_FAILURE");
     }
 
     private static String read(String file) throws IOException {
@@ -200,6 +220,27 @@ class JunitResultsTest {
             });
         }
 
+        @SimTest(seeds = 3)
+        void has_faults(Sim sim) {
+            connectUnder(sim, Faults.of(FaultKind.CRASH, FaultKind.SYNC_FAILURE));
+        }
+
+        @SimTest(seeds = 3)
+        void has_no_effective_fault(Sim sim) {
+            connectUnder(sim, Faults.of(FaultKind.SYNC_FAILURE));
+        }
+
+        private static void connectUnder(Sim sim, Faults faults) {
+            sim.server("server", Acceptor.class).readyOnPort(7000);
+            sim.client("client", client -> {
+                for (int i = 0; i < 10; i++) {
+                    client.retry(() -> new Socket("server", 7000).close());
+                    Thread.sleep(500);
+                }
+            });
+            sim.run(faults);
+        }
+
         @SimTest(seeds = 2)
         void ends_early(Sim sim) {
             sim.machine("server").run(() -> {
@@ -209,6 +250,17 @@ class JunitResultsTest {
             });
             sim.machine("client").run(() -> Thread.sleep(5_000));
             sim.runFor(Duration.ofSeconds(1));
+        }
+    }
+
+    /** A server that never uses its disk. */
+    public static final class Acceptor {
+        public static void main(String[] arguments) throws IOException {
+            try (ServerSocket server = new ServerSocket(7000)) {
+                while (true) {
+                    server.accept().close();
+                }
+            }
         }
     }
 

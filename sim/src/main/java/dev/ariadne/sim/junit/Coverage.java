@@ -18,19 +18,25 @@ final class Coverage {
     private boolean requiresFaults;
 
     void add(Sim sim) {
-        sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.begun(), Long::sum));
+        Map<String, Long> generated = sim.faultCounts();
+        generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        if (generated.isEmpty()) { // the test may have listed its faults itself
+            sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));
+        }
+        sim.operationCounts().forEach((name, count) -> operations.merge(name, count, Long::sum));
+        requiresFaults |= sim.requiresFaults();
         if (sim.hasMachines()) {
             fileSystems.add(sim.diskModel().label());
         }
     }
 
-    /** Returns whether the test depends on faults, but no seed injected one. */
+    /** Returns whether the test depends on faults, but none had an effect in any seed. */
     boolean lacksFaults() {
         return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
     }
 
-    /** Returns the requested kinds of faults that no seed injected. */
-    List<String> missingFaults() {
+    /** Returns the requested kinds of faults that had no effect in any seed. */
+    private List<String> missingFaults() {
         return faults.entrySet().stream()
                 .filter(kind -> kind.getValue() == 0)
                 .map(Map.Entry::getKey)
@@ -49,7 +55,7 @@ final class Coverage {
             lines.add("Operations: " + counts(operations));
         }
         if (!missingFaults().isEmpty()) {
-            lines.add("Requested but never injected: " + String.join(", ", missingFaults()));
+            lines.add("Requested but never happened: " + String.join(", ", missingFaults()));
         }
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.world.Origin;
 import java.util.List;
@@ -20,7 +21,7 @@ record FailureKind(String title, String place) {
     private static final int CAUSES_MAX = 20;
 
     static FailureKind of(SeedFailure failure) {
-        String place = isNamed(failure)
+        String place = isNamed(failure) || hasArbitraryStack(failure)
                 ? ""
                 : frame(failure.where())
                         .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
@@ -30,6 +31,9 @@ record FailureKind(String title, String place) {
 
     /** Returns the title followed by the source line, such as "Assertion failed at StoreTest.java:31". */
     static String headline(SeedFailure failure) {
+        if (isOfSimulator(failure)) {
+            return title(failure); // its stack shows only where the test was waiting
+        }
         return title(failure)
                 + frame(failure.where()).map(frame -> " at " + Origin.line(frame)).orElse("");
     }
@@ -49,8 +53,7 @@ record FailureKind(String title, String place) {
                 if (isThrown(failure)) {
                     yield ofThrown;
                 }
-                boolean isOfUser = check.equals(failure.where().getMessage()) || !isNamed(failure);
-                yield isOfUser ? "Check \"" + check + "\" failed" : check;
+                yield isOfSimulator(failure) ? check : "Check \"" + check + "\" failed";
             }
         };
     }
@@ -60,17 +63,26 @@ record FailureKind(String title, String place) {
         return failure.violation().check().equals(failure.where().getClass().getSimpleName());
     }
 
-    /** Returns whether the stack is no part of the kind: it is arbitrary, or Ariadne created it only to locate a named check. */
-    private static boolean isNamed(SeedFailure failure) {
+    /** Returns whether the innermost frame differs between seeds that have the same bug. */
+    private static boolean hasArbitraryStack(SeedFailure failure) {
         String check = failure.violation().check();
-        if (check.startsWith("Deadlock") || check.equals("Hang") || failure.where() instanceof StackOverflowError) {
-            return true;
-        }
+        return check.startsWith("Deadlock") || check.equals("Hang") || failure.where() instanceof StackOverflowError;
+    }
+
+    /** Returns whether a named check failed, so that Ariadne created the exception only to record a stack. */
+    private static boolean isNamed(SeedFailure failure) {
         StackTraceElement[] stack = failure.where().getStackTrace();
         return failure.where().getClass() == AssertionError.class
-                && !List.of("fail", "Uncaught", "AssertionError").contains(check)
+                && !List.of("fail", "Hang", "Uncaught", "AssertionError")
+                        .contains(failure.violation().check())
                 && stack.length > 0
                 && Frames.isOfAriadne(stack[0]);
+    }
+
+    /** Returns whether one of Ariadne's own checks failed, and not one that the test states with {@code always}. */
+    private static boolean isOfSimulator(SeedFailure failure) {
+        return isNamed(failure)
+                && !failure.where().getStackTrace()[0].getClassName().equals(Checks.class.getName());
     }
 
     private static Optional<StackTraceElement> frame(Throwable thrown) {

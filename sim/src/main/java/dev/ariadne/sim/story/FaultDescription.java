@@ -67,6 +67,8 @@ public final class FaultDescription {
             return "start of " + name(f.node()) + ", if it is down";
         } else if (fault instanceof Fault.RollingRestart f) {
             return "rolling restart, with each node down" + lasting(f.downNanos());
+        } else if (fault instanceof Fault.Custom f) {
+            return f.name() + " on " + name(f.node()) + lasting(f.nanos());
         } else if (fault instanceof Fault.Pause f) {
             return name(f.node()) + " is paused" + lasting(f.nanos());
         } else if (fault instanceof Fault.SlowCpu f) {
