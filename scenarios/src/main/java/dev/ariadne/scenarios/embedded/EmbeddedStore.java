@@ -112,7 +112,7 @@ public enum EmbeddedStore {
     Duration mayLose() {
         return switch (this) {
             case H2 -> Duration.ofSeconds(2);
-            case MVSTORE -> Duration.ofSeconds(35); // which is when the operating system has written everything
+            case MVSTORE -> Duration.ofSeconds(66); // XFS has written and logged everything by then
             default -> Duration.ZERO;
         };
     }

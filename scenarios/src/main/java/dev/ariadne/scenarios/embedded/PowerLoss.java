@@ -1,8 +1,10 @@
 package dev.ariadne.scenarios.embedded;
 
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
@@ -55,16 +57,32 @@ public final class PowerLoss {
     }
 
     /**
-     * Plays a seed.
+     * The result of one seed.
      *
-     * @return what was lost; null if nothing was. What the store says that it may lose ends no run, and is told only if nothing else was lost
+     * @param violation describes the loss, or is null if nothing was lost. A loss that the store's documentation permits does not end the
+     *     run, and is reported only if there was no other
      */
+    public record Result(DiskModel diskModel, @Nullable Violation violation) {}
+
+    /** Runs a seed on the file system that the seed chooses, and returns its {@link Result#violation}. */
     public @Nullable Violation play(long seed, Trace trace) {
+        return play(seed, null, trace).violation();
+    }
+
+    /** Runs a seed on the given file system, or on the one that the seed chooses if the model is null. */
+    public Result play(long seed, @Nullable DiskModel model, Trace trace) {
+        Simulation simulation = sim -> {
+            if (model != null) {
+                sim.diskModel(model);
+            }
+            new Run(sim).play();
+        };
         if (!isWarm) { // the first run of a JVM may differ from all others
             isWarm = true;
-            Sim.play(sim -> new Run(sim).play(), 0, BUDGET, new Trace());
+            Sim.play(simulation, 0, BUDGET, new Trace());
         }
-        return Sim.play(sim -> new Run(sim).play(), seed, BUDGET, trace).violation();
+        Sim sim = Sim.play(simulation, seed, BUDGET, trace);
+        return new Result(sim.diskModel(), sim.violation());
     }
 
     private final class Run {

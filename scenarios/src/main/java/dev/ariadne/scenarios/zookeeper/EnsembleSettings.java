@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.zookeeper;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.disk.DiskModel;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -37,7 +38,8 @@ record EnsembleSettings(
             "tick-millis",
             "snap-count",
             "sends-snapshots",
-            "known");
+            "known",
+            DiskModel.KNOB);
 
     /** Between two texts of violations. */
     private static final String OR = " || ";

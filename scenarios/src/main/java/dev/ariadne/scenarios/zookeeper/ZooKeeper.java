@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.zookeeper;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.zookeeper.PlannedCall.Kind;
+import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
@@ -13,6 +14,7 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -100,7 +102,9 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         List<TimedFault> faults = FaultMix.draw(seed, servers, limits.focused(seed)).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();
-        return new Plan(NAME, seed, settings.toText(), faults, calls(seed, settings));
+        SortedMap<String, String> knobs = settings.toText();
+        knobs.put(DiskModel.KNOB, DiskModel.defaultFor(Draws.of(seed, "disk.model")).label());
+        return new Plan(NAME, seed, knobs, faults, calls(seed, settings));
     }
 
     private EnsembleSettings settings(long seed) {

@@ -65,6 +65,17 @@ final class DamageLedger {
         return unseen.isEmpty() ? Long.MAX_VALUE : unseen.get(0).time;
     }
 
+    /** Copies the corrupted bytes from one image of the medium to the next, and forgets those that were overwritten or cut off. */
+    void carryOver(SparseBytes from, SparseBytes to, long size) {
+        for (long position : List.copyOf(truth.keySet())) {
+            if (position < size && truth.getOrDefault(position, (byte) 0) == to.at(position)) {
+                to.put(position, from.at(position));
+            } else {
+                overwritten(position, position + 1);
+            }
+        }
+    }
+
     /** Puts what was lost into an image of the medium. */
     void restore(SparseBytes image) {
         truth.forEach(image::put);

@@ -214,6 +214,13 @@ final class DirectoryTree {
         return any;
     }
 
+    /** Makes the given number of undecided operations durable from a time on, oldest first. */
+    void commit(int count, long at) {
+        for (int limit = decided + count; decided < limit; decided++) {
+            changes.get(decided).decide(at, true);
+        }
+    }
+
     /** Writes back what was done long enough ago. */
     void writeBack(DiskRules rules, long now) {
         changes.forEach(change -> change.writeBack(rules, now));
@@ -239,7 +246,17 @@ final class DirectoryTree {
     /** Loses power, after {@link #undoAfter}: a prefix of the operations survives. */
     void losePower(long time, Survival survival) {
         survival.next();
-        int kept = survival.prefix(durableChanges(time), changes.size());
+        keep(survival.prefix(durableChanges(time), changes.size()));
+    }
+
+    /** Loses power, after {@link #undoAfter}: only the committed operations survive. */
+    void replayJournal(long time, Survival survival) {
+        int committed = durableChanges(time);
+        survival.lose(changes.size() - committed);
+        keep(committed);
+    }
+
+    private void keep(int kept) {
         changes.subList(0, kept).forEach(change -> apply(change, true));
         changes.clear();
         decided = 0;

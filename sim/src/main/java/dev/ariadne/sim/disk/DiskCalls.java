@@ -29,7 +29,10 @@ final class DiskCalls {
 
     private DiskRules rules = DiskRules.BARE;
 
-    DiskModel model = DiskModel.STRICT;
+    private DiskModel model = DiskModel.STRICT;
+
+    /** Decides what survives a power loss; null for the strict model. */
+    private @Nullable LinuxFileSystem linux;
 
     /** Tells the time of day in milliseconds; null where nobody asks when a file was changed. */
     @Nullable
@@ -73,7 +76,10 @@ final class DiskCalls {
         clock = origin.clock.stopped(faults);
         names = origin.names.copy();
         rules = origin.rules;
-        model = origin.model;
+        use(origin.model);
+        if (linux != null && origin.linux != null) {
+            linux.copyFrom(origin.linux);
+        }
         timeOfDay = origin.timeOfDay;
         nextNodeId = origin.nextNodeId;
         findUnsettled();
@@ -90,6 +96,29 @@ final class DiskCalls {
     void follow(DiskRules newRules) {
         rules = newRules;
         clock.isShared = newRules.isShared();
+        if (!newRules.equals(DiskRules.JOURNALED)) {
+            use(DiskModel.STRICT);
+        }
+    }
+
+    DiskModel model() {
+        return model;
+    }
+
+    void use(DiskModel newModel) {
+        model = newModel;
+        linux = switch (newModel) {
+            case EXT4 -> new Ext4(world, diskId, clock.timing, names);
+            case XFS -> new Xfs(world, diskId, clock.timing, names);
+            case STRICT -> null;
+        };
+    }
+
+    /** Kills the process and empties the medium. */
+    void erase() {
+        crash(world.now(), Crash.PROCESS_KILL, Survival.worst());
+        names.clear();
+        use(model);
     }
 
     long newNodeId() {
@@ -139,6 +168,62 @@ final class DiskCalls {
     void changed(SimFile file, long end) {
         unsettled.put(file.id, file);
         touch(file, end);
+        reportChanges(file);
+    }
+
+    private void reportChanges(SimFile file) {
+        for (Change.OfFile change : file.takeNewChanges()) {
+            if (linux != null) {
+                linux.changed(file.id, change);
+            }
+        }
+    }
+
+    /** Truncates a file that is already empty. Only ext4 and XFS take notice. */
+    void truncatedEmpty(SimFile file, long start, long end) {
+        if (linux != null) {
+            linux.changed(file.id, new Change.OfFile(start, end, 0, 0, null, 0, 0, true));
+        }
+    }
+
+    void attributesChanged(Node node, long end) {
+        if (linux != null) {
+            linux.attributesChanged(end, node.id);
+        }
+    }
+
+    /** Closes a file that the given incarnation opened. It takes no time. */
+    void closed(SimFile file, int opened) {
+        if (linux != null && opened == incarnation) {
+            linux.closed(clock.earliest(), file.id);
+        }
+    }
+
+    // Directory operations.
+
+    /** Gives a name to a node, which is either new or already has another name. */
+    void link(long start, long end, Folder to, String name, Node node, boolean isNew) {
+        names.add(start, end, to, name, node);
+        if (linux != null) {
+            linux.namesChanged(end, List.of(to.id, node.id), isNew);
+        }
+    }
+
+    void unlink(long start, long end, Folder from, String name, Node node) {
+        names.remove(start, end, from, name);
+        if (linux != null) {
+            linux.namesChanged(end, List.of(from.id, node.id), false);
+        }
+    }
+
+    void rename(long start, long end, Folder from, String name, Folder to, String newName, Node node) {
+        if (linux != null) {
+            if (to.visible.get(newName) instanceof SimFile replaced && replaced != node) {
+                linux.replacing(end, node.id);
+            }
+            linux.namesChanged(end, List.of(from.id, to.id, node.id), false);
+        }
+        names.move(start, end, from, name, to, newName, node);
     }
 
     /** Collects the stores to the mapped pages of a range. It takes no time. */
@@ -165,15 +250,21 @@ final class DiskCalls {
 
     // Syncs.
 
-    /** Syncs a file, and its names where the rules say so. */
-    void sync(SimFile file, String name) throws IOException {
+    /**
+     * Syncs a file, and its names where the rules say so.
+     *
+     * @param dataOnly whether the call is {@code fdatasync}, which the strict model treats like {@code fsync}
+     */
+    void sync(SimFile file, String name, boolean dataOnly) throws IOException {
         long start = begin("sync", name);
         long end = clock.end(DiskCall.SYNC, start, 0);
         boolean fails = clock.meets(Kind.FAIL, DiskCall.SYNC, start);
         long resized = file.resizedAt();
         boolean decidedAny = file.sync(fails ? start : end, !fails);
         decided.put(file.id, file);
-        if (rules.journaled() && !fails) {
+        if (linux != null) {
+            linux.syncFile(start, end, file.id, dataOnly, fails);
+        } else if (rules.journaled() && !fails) {
             decidedAny |= names.sync(file, resized, end, true);
         }
         synced(decidedAny, end, fails, name);
@@ -184,7 +275,11 @@ final class DiskCalls {
         long start = begin("sync-dir", name);
         long end = clock.end(DiskCall.SYNC, start, 0);
         boolean fails = clock.meets(Kind.FAIL, DiskCall.SYNC, start);
-        synced(names.sync(folder, Long.MIN_VALUE, fails ? start : end, !fails), end, fails, toldAs);
+        if (linux != null && !fails) {
+            linux.syncDirectory(start, end, folder.id);
+        }
+        boolean decidedAny = linux != null || names.sync(folder, Long.MIN_VALUE, fails ? start : end, !fails);
+        synced(decidedAny, end, fails, toldAs);
     }
 
     private void synced(boolean decidedAny, long end, boolean failed, String what) throws IOException {
@@ -200,6 +295,10 @@ final class DiskCalls {
     /** Settles what is durable by the world's clock, which no crash can precede any more. */
     void settle() {
         boolean any = rules.writesBack() && world.now() >= nextWriteBack && writeBack(world.now());
+        if (linux != null && linux.advance(world.now())) {
+            settledVersion++;
+            any = true;
+        }
         while (!pendingSyncs.isEmpty() && pendingSyncs.element() <= world.now()) {
             pendingSyncs.remove();
             settledVersion++;
@@ -226,7 +325,9 @@ final class DiskCalls {
         settledVersion++;
         unsettled.values().forEach(file -> file.writeBack(rules, time));
         decided.putAll(unsettled);
-        names.writeBack(rules, time);
+        if (linux == null) {
+            names.writeBack(rules, time);
+        }
         return true;
     }
 
@@ -237,6 +338,10 @@ final class DiskCalls {
         if (rules.writesBack()) {
             writeBack(time);
         }
+        LinuxFileSystem fileSystem = linux;
+        if (fileSystem != null) {
+            fileSystem.interrupt(time);
+        }
         Map<Long, Long> taken = new TreeMap<>();
         Map<String, SimFile> told =
                 world.trace().isTold() && survival.isDrawn() ? names.byPath(false) : ImmutableMap.of();
@@ -244,9 +349,14 @@ final class DiskCalls {
             node.unstampAfter(time);
             if (node instanceof SimFile file) {
                 file.undoAfter(time);
+                reportChanges(file);
                 if (crash == Crash.POWER_FAILURE) {
                     long before = survival.lost();
-                    file.losePower(time, survival);
+                    if (fileSystem == null) {
+                        file.losePower(time, survival);
+                    } else {
+                        fileSystem.recover(time, file, survival);
+                    }
                     if (!told.isEmpty()) {
                         taken.put(file.id, survival.lost() - before);
                     }
@@ -254,7 +364,12 @@ final class DiskCalls {
             }
         }
         names.undoAfter(time);
-        if (crash == Crash.POWER_FAILURE) {
+        if (fileSystem != null && crash == Crash.POWER_FAILURE) {
+            names.replayJournal(time, survival);
+            fileSystem.remount(time);
+        } else if (fileSystem != null) {
+            fileSystem.closeAll(time);
+        } else if (crash == Crash.POWER_FAILURE) {
             names.losePower(time, survival);
         }
         findUnsettled();

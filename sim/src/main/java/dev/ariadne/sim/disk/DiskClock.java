@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** When the calls of a disk begin and end, and which faults they meet. Without a cursor they take no time and meet none. */
 final class DiskClock {
     private final World world;
-    private final DiskTiming timing;
+    final DiskTiming timing;
     private final DiskFaults faults;
 
     /** Of the running incarnation; null where disk calls take no time. */

@@ -83,17 +83,26 @@ public final class DiskFile implements Closeable {
      * since the last sync open.
      */
     public void sync() throws IOException {
-        sync(0, Long.MAX_VALUE);
+        sync(0, Long.MAX_VALUE, false);
     }
 
-    /** Syncs like {@link #sync()}, but leaves out the stores to mapped pages outside a range. */
+    /** Syncs as {@code fdatasync} does: on ext4 and XFS, the journal commits only if the data cannot be found otherwise. */
+    public void syncData() throws IOException {
+        sync(0, Long.MAX_VALUE, true);
+    }
+
+    /** Syncs like {@link #syncData()}, but leaves out the stores to mapped pages outside a range. */
     public void sync(long from, long to) throws IOException {
+        sync(from, to, true);
+    }
+
+    private void sync(long from, long to, boolean dataOnly) throws IOException {
         check();
         collect(from, to);
         if (node instanceof Folder folder) {
             calls.sync(folder, name, name);
         } else {
-            calls.sync(file(), name);
+            calls.sync(file(), name, dataOnly);
         }
     }
 
@@ -131,6 +140,9 @@ public final class DiskFile implements Closeable {
 
     @Override
     public void close() {
+        if (!closed && node instanceof SimFile file) {
+            calls.closed(file, incarnation);
+        }
         closed = true;
     }
 

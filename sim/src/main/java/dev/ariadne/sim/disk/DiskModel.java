@@ -22,7 +22,7 @@ public enum DiskModel {
 
     /** Returns the model of a seed whose test does not choose one. */
     public static DiskModel defaultFor(Draws draws) {
-        return STRICT;
+        return draws.nextBoolean() ? EXT4 : XFS;
     }
 
     /**

@@ -92,7 +92,7 @@ public final class FileTree {
             require(place.folder(), WRITABLE, path);
             SimFile file = new SimFile(newNode(path, start));
             calls.created(file, end, permissions);
-            add(start, end, place, file);
+            add(start, end, place, file, true);
             return new DiskFile(calls, transfers, file, path, FILE_BYTES_MAX);
         } else if (node == null) {
             throw new NoSuchFileException(path);
@@ -112,6 +112,8 @@ public final class FileTree {
             file.truncate(start, end, 0);
             calls.watches.modified(file);
             calls.changed(file, end);
+        } else if (asked.contains(Opening.TRUNCATE) && node instanceof SimFile file) {
+            calls.truncatedEmpty(file, start, end);
         }
         return new DiskFile(calls, transfers, node, path, FILE_BYTES_MAX);
     }
@@ -126,7 +128,7 @@ public final class FileTree {
             if (node instanceof Folder) {
                 throw new FileSystemException(path, existing, "Operation not permitted");
             }
-            add(start, end, place, node);
+            add(start, end, place, node, false);
         } catch (FileSystemException e) {
             throw ofBoth(path, existing, e);
         }
@@ -139,7 +141,7 @@ public final class FileTree {
         Place place = free(path);
         SymbolicLink link = new SymbolicLink(newNode(path, start), target);
         calls.created(link, end, 0777);
-        add(start, end, place, link);
+        add(start, end, place, link, true);
     }
 
     /** Where a symbolic link points. */
@@ -159,7 +161,7 @@ public final class FileTree {
         Place place = free(path);
         Folder folder = new Folder(newNode(path, start));
         calls.created(folder, end, permissions);
-        add(start, end, place, folder);
+        add(start, end, place, folder, true);
     }
 
     /** The names in a directory, in ascending order. */
@@ -193,7 +195,7 @@ public final class FileTree {
         if (node instanceof Folder folder && !folder.visible.isEmpty()) {
             throw new DirectoryNotEmptyException(path);
         }
-        names.remove(start, end, place.folder(), place.name());
+        calls.unlink(start, end, place.folder(), place.name(), node);
         calls.touch(place.folder(), end);
         calls.watches.report(node, DirectoryListener::removed);
         calls.watches.report(place.folder(), listener -> listener.deleted(place.name()));
@@ -232,7 +234,7 @@ public final class FileTree {
         if (replaced instanceof Folder folder && !folder.visible.isEmpty()) {
             throw new FileSystemException(from, to, "Directory not empty");
         }
-        names.move(start, end, source.folder(), source.name(), target.folder(), target.name(), node);
+        calls.rename(start, end, source.folder(), source.name(), target.folder(), target.name(), node);
         calls.touch(source.folder(), end);
         calls.touch(target.folder(), end);
         calls.watches.report(source.folder(), listener -> listener.deleted(source.name()));
@@ -281,6 +283,7 @@ public final class FileTree {
         long end = calls.clock.end(DiskCall.META, start, 0);
         Node node = existing(find(path, follows), path);
         node.stamp(calls.world.now(), end, stamps);
+        calls.attributesChanged(node, end);
         calls.watches.modified(node);
     }
 
@@ -416,8 +419,8 @@ public final class FileTree {
         return calls.newNodeId();
     }
 
-    private void add(long start, long end, Place place, Node node) {
-        names.add(start, end, place.folder(), place.name(), node);
+    private void add(long start, long end, Place place, Node node, boolean isNew) {
+        calls.link(start, end, place.folder(), place.name(), node, isNew);
         calls.touch(place.folder(), end);
         calls.watches.report(place.folder(), listener -> listener.created(place.name()));
     }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Mixer;
@@ -59,19 +61,20 @@ public final class SimDisk {
         wiped = origin.wiped;
     }
 
-    /** Says what a file system adds to the bare rules, from now on. */
+    /** Applies the rules from now on. Rules other than {@link DiskRules#JOURNALED} also select {@link DiskModel#STRICT}. */
     public void follow(DiskRules rules) {
         calls.follow(rules);
     }
 
     /** Chooses the file system. A new disk uses {@link DiskModel#STRICT}. Call this before the disk is used. */
     public void use(DiskModel model) {
-        calls.model = model;
+        checkState(names.isEmpty(), "The disk already has files. Choose its file system before you use it.");
+        calls.use(model);
     }
 
     /** Returns the file system of this disk. */
     public DiskModel model() {
-        return calls.model;
+        return calls.model();
     }
 
     /** Gives the disk a clock for the times that it keeps of files; without one they are zero. */
@@ -134,7 +137,7 @@ public final class SimDisk {
             throw clock.refused(name, start);
         }
         SimFile file = new SimFile(calls.newNodeId());
-        names.add(start, end, names.root, name, file);
+        calls.link(start, end, names.root, name, file, true);
         return new DiskFile(calls, transfers, file, name, FILE_BYTES_MAX);
     }
 
@@ -149,14 +152,13 @@ public final class SimDisk {
     public void rename(String from, String to) throws IOException {
         long start = calls.begin("rename", from);
         long end = clock.end(DiskCall.META, start, 0);
-        names.move(start, end, names.root, from, names.root, to, existing(from));
+        calls.rename(start, end, names.root, from, names.root, to, existing(from));
     }
 
     public void delete(String name) throws IOException {
         long start = calls.begin("delete", name);
         long end = clock.end(DiskCall.META, start, 0);
-        existing(name);
-        names.remove(start, end, names.root, name);
+        calls.unlink(start, end, names.root, name, existing(name));
     }
 
     /** The names of all files, in ascending order. */
@@ -206,8 +208,7 @@ public final class SimDisk {
      * again, calls take no time and never fail, so that whoever sets the machine up can prepare its disk.
      */
     public void replace() {
-        calls.crash(calls.world.now(), Crash.PROCESS_KILL, Survival.worst());
-        names.clear();
+        calls.erase();
         wiped = null;
         clock.detach();
     }
@@ -234,7 +235,8 @@ public final class SimDisk {
             return before.durableView(time);
         }
         TreeMap<String, SimFile> files = new TreeMap<>();
-        names.durableAt(time).forEach((name, node) -> {
+        DirectoryTree source = calls.model() == DiskModel.STRICT ? names : durableAt(time).names;
+        source.durableAt(time).forEach((name, node) -> {
             if (node instanceof SimFile file) {
                 files.put(name, file.settledAt(time));
             }
@@ -272,8 +274,7 @@ public final class SimDisk {
     /** Empties the medium. The process must be down. Unlike {@link #replace}, it counts as damage. */
     public void wipe() {
         SimDisk before = durableAt(calls.world.now());
-        calls.crash(calls.world.now(), Crash.PROCESS_KILL, Survival.worst());
-        names.clear();
+        calls.erase();
         wiped = before;
     }
 

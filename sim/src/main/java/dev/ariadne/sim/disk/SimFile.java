@@ -33,6 +33,9 @@ final class SimFile extends Node {
     /** Changes before this index are decided. */
     private int decided;
 
+    /** The number of changes at the end of {@link #changes} that {@link #takeNewChanges} has not returned yet. */
+    private int newChanges;
+
     /** What of it the medium has lost. */
     private DamageLedger ledger = new DamageLedger();
 
@@ -129,11 +132,19 @@ final class SimFile extends Node {
 
     private void add(Change.OfFile change) {
         changes.add(change);
+        newChanges++;
         apply(change, change.offset, change.offset + change.length, visible);
         size = change.sizeAfter;
         if (!change.isStore) {
             refresh(change.offset, change.offset + change.length);
         }
+    }
+
+    /** Returns the changes that were added since the last call. The list is valid until the file changes again. */
+    List<Change.OfFile> takeNewChanges() {
+        List<Change.OfFile> added = changes.subList(changes.size() - newChanges, changes.size());
+        newChanges = 0;
+        return added;
     }
 
     private void refresh(long from, long to) {
@@ -268,6 +279,7 @@ final class SimFile extends Node {
         changes.subList(done, changes.size()).clear();
         if (underWay != null) {
             changes.add(underWay);
+            newChanges++;
         }
         changes.forEach(change -> change.undecideAfter(time));
         decided = 0;
@@ -356,6 +368,18 @@ final class SimFile extends Node {
         ledger.cut(certainSize);
         visible = certain.copy();
         size = certainSize;
+    }
+
+    /** Loses power, after {@link #undoAfter}, and takes the contents that a {@link LinuxFileSystem} has recovered. */
+    void recover(SparseBytes contents, long length) {
+        changes.forEach(this::lowerTail);
+        changes.clear();
+        decided = 0;
+        ledger.carryOver(certain, contents, length);
+        certain = contents;
+        certainSize = length;
+        visible = certain.copy();
+        size = length;
     }
 
     private void makeCertain(Change.OfFile change, long from, long to) {

@@ -44,6 +44,22 @@ final class Survival {
         return survive;
     }
 
+    /** Returns how many sectors of a block the device has written. It writes a block from the front, and rarely stops inside one. */
+    int sectorsWritten(int sectors) {
+        if (draws == null || mood == 0) {
+            return 0;
+        }
+        if (mood == 3 && draws.chance(0.25)) {
+            return draws.nextInt(1, sectors);
+        }
+        return mood == 1 || draws.chance(0.5) ? sectors : 0;
+    }
+
+    /** Counts changes that did not survive. */
+    void lose(int count) {
+        lost += count;
+    }
+
     private int draw(int certain, int count) {
         if (draws == null || mood == 0 || certain == count) {
             return certain;

@@ -2,10 +2,10 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.disk.DiskModel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -117,7 +117,7 @@ public final class Shrinker {
             return switch (this) {
                 case OPERATIONS -> plan.operations().size();
                 case FAULTS -> plan.faults().size();
-                case KNOBS -> plan.knobs().size();
+                case KNOBS -> optionalKnobs(plan).size();
             };
         }
 
@@ -126,12 +126,18 @@ public final class Shrinker {
                 case OPERATIONS -> plan.withOperations(without(plan.operations(), from, size));
                 case FAULTS -> plan.withFaults(without(plan.faults(), from, size));
                 case KNOBS -> {
-                    TreeMap<String, String> knobs = new TreeMap<>();
-                    without(List.copyOf(plan.knobs().entrySet()), from, size)
-                            .forEach((Map.Entry<String, String> knob) -> knobs.put(knob.getKey(), knob.getValue()));
+                    TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
+                    optionalKnobs(plan).stream().skip(from).limit(size).forEach(knobs::remove);
                     yield new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
                 }
             };
+        }
+
+        /** The file system always stays: without that knob, a plan would run under the strict model. */
+        private static List<String> optionalKnobs(Plan plan) {
+            return plan.knobs().keySet().stream()
+                    .filter(name -> !name.equals(DiskModel.KNOB))
+                    .toList();
         }
 
         Plan every(Plan plan, int count) {
@@ -180,7 +186,7 @@ public final class Shrinker {
                 operations /= 2;
                 faults /= 2;
             }
-            for (int knobs = plan.knobs().size(); knobs > 0; knobs /= 2) {
+            for (int knobs = Kind.KNOBS.count(plan); knobs > 0; knobs /= 2) {
                 rounds.add(new Round(Kind.KNOBS, knobs));
             }
             rounds.removeIf(round -> round.size() == 0);

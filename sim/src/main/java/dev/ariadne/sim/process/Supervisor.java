@@ -248,6 +248,7 @@ public final class Supervisor {
                         world.now(),
                         Crash.POWER_FAILURE,
                         world.draws("disk.crash.down", process.id(), process.incarnations()));
+        world.trace().tell(world.now(), "power-loss", process.id(), process.id(), "while down");
     }
 
     private void clockChanged(SimProcess process, String kind, long value) {

@@ -11,12 +11,19 @@ import java.util.List;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The disk against its naive twin: small scripts, every crash instant, several outcomes of each. */
 class CrashPropertyTest {
     private static final int SIZE_MAX = 4 * 512;
 
+    @Tag("live")
     @Property(seed = "31", tries = 300)
+    void a_crash_leaves_what_the_rules_allow_in_many_more_scripts(@ForAll long seed) throws IOException {
+        a_crash_at_any_instant_leaves_what_the_rules_allow(seed);
+    }
+
+    @Property(seed = "31", tries = 60)
     void a_crash_at_any_instant_leaves_what_the_rules_allow(@ForAll long seed) throws IOException {
         DiskRig rig = new DiskRig(seed);
         Draws draws = Draws.of(seed, "script");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import java.util.ArrayList;
@@ -38,6 +39,16 @@ class ShrinkerTest {
 
     private static boolean crashes(Plan plan, long at) {
         return plan.faults().stream().anyMatch(timed -> timed.at() == at);
+    }
+
+    @Test
+    void the_file_system_is_never_left_out() {
+        TreeMap<String, String> knobs = new TreeMap<>(plan().knobs());
+        knobs.put(DiskModel.KNOB, "xfs");
+
+        Plan least = Shrinker.shrink(new Plan("toy", 7, knobs, List.of(), List.of()), plan -> true, MANY);
+
+        assertThat(least.knobs()).containsOnlyKeys(DiskModel.KNOB);
     }
 
     @Test
