@@ -1,5 +1,6 @@
 package programs;
 
+import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -64,6 +65,7 @@ class JGroupsTest {
      */
     @SimTest(seeds = 1)
     void who_loses_power_after_a_vote_may_never_start_again(Sim sim) {
+        sim.diskModel(DiskModel.STRICT);
         List<String> refusals = new ArrayList<>();
         List<Machine> machines = start(sim, RELEASED, RELEASED_VIEWS);
         machines.forEach(machine -> machine.onPrint(line -> {
