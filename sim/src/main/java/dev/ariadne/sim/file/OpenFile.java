@@ -111,6 +111,25 @@ public final class OpenFile {
         return file.isRegular();
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Returns the file's ID on the disk, or -1 if the file is not on the disk. */
+    public long diskId() {
+        return file instanceof DiskContent content ? content.file.id() : -1;
+    }
+
+    /** Returns the name that activities use for the file. Only meaningful while activities are recorded. */
+    public String currentName() {
+        return file instanceof DiskContent content ? files.activities.name(content.file) : path;
+    }
+
+    /** Returns the file of a simulated channel, or null for any other object. */
+    public static @Nullable OpenFile ofChannel(@Nullable Object channel) {
+        return channel instanceof SimFileChannel simulated ? simulated.open : null;
+    }
+
     SimFileChannel simulatedChannel() {
         SimFileChannel known = channel;
         if (known == null) {

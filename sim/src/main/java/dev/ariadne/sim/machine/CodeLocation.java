@@ -63,7 +63,7 @@ final class CodeLocation {
     }
 
     boolean isDirectory() {
-        return url != null && url.getPath().endsWith("/");
+        return url != null && url.getProtocol().equals("file") && url.getPath().endsWith("/");
     }
 
     CodeSource codeSource() {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.thread.ActivityRecorder;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ final class Failures {
 
     private final ThreadedHost host;
     private final String machine;
+    private final ActivityRecorder activities;
     private boolean hasFailed;
 
     /** A failure that has not been thrown yet. Its event is lost if the process is killed or the test ends first. */
@@ -29,7 +31,8 @@ final class Failures {
 
     private record Captured(String thread, Throwable assertion) {}
 
-    Failures(ThreadedHost host, String machine) {
+    Failures(ThreadedHost host, String machine, ActivityRecorder activities) {
+        this.activities = activities;
         this.host = host;
         this.machine = machine;
     }
@@ -107,6 +110,7 @@ final class Failures {
     }
 
     void deadlock(String circle, List<SimThread> threads) {
+        recordDeadlock(threads);
         fail(new DeadlockError(machine + ": " + circle, threads));
     }
 
@@ -115,7 +119,14 @@ final class Failures {
         fail(stuckError(threads));
     }
 
+    private void recordDeadlock(List<SimThread> threads) {
+        if (!hasFailed) {
+            activities.deadlock(threads);
+        }
+    }
+
     DeadlockError stuckError(List<SimThread> threads) {
+        recordDeadlock(threads);
         String waiting = threads.stream()
                 .map(thread -> thread + " at " + Stacks.place(thread.thread()))
                 .collect(Collectors.joining(", "));

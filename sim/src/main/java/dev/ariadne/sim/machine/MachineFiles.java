@@ -115,6 +115,14 @@ final class MachineFiles extends FileCalls {
         return number < STANDARD || number >= FIRST ? open.get(number) : null;
     }
 
+    /** Returns the open file behind a descriptor's number or a channel, or null if there is none. */
+    @Nullable
+    OpenFile find(@Nullable Object numberOrChannel) {
+        return numberOrChannel instanceof Integer number && handle(number) instanceof OpenHandle handle
+                ? handle.file()
+                : OpenFile.ofChannel(numberOrChannel);
+    }
+
     @Override
     public FileChannel adopt(FileChannel real, String path) {
         return files.adopt(real, path);

@@ -21,6 +21,7 @@ import dev.ariadne.sim.thread.ThreadOwner;
 import dev.ariadne.sim.thread.Threads;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Origin;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Supplier;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final long startEpochMillis;
     private final List<String> allowedNativeCode;
     private final MachineFiles files;
+    private final UnflushedBuffers buffers;
 
     /** Shared by all processes of the machine; null unless the run is traced. */
     private final @Nullable PowerLossComparison powerLosses;
@@ -93,10 +96,10 @@ final class MachineProcess implements Booted, ThreadOwner {
                 host, this, machine.machines().monitors(), machine.machines().relay());
         body = machine.body();
         space = body.takeSpace(program.source());
-        activities = new ActivityRecorder(host, this::isUserClass);
+        activities = threads.activities();
         SimNetwork network = machine.machines().network();
         sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));
-        failures = new Failures(host, machine.name());
+        failures = new Failures(host, machine.name(), activities);
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
@@ -107,6 +110,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         out = standard.print();
         err = errors.print();
         files = new MachineFiles(machine, host, List.of(standard.handle(), standard.handle(), errors.handle()), activities);
+        buffers = new UnflushedBuffers(host, files);
         MachineProcess previous = program.last();
         if (previous != null) {
             powerLosses = previous.powerLosses;
@@ -137,8 +141,9 @@ final class MachineProcess implements Booted, ThreadOwner {
         return sockets.stack();
     }
 
-    /** Returns whether a class is the user's own code: it comes from a directory, or from the same jar as the main class. */
-    private boolean isUserClass(String name) {
+    /** The user's own classes come from a directory, or from the same jar as the main class. */
+    @Override
+    public boolean isUserClass(String name) {
         Optional<CodeLocation> location = locationOf(name);
         return location.isPresent()
                 && (location.get().isDirectory()
@@ -147,6 +152,11 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     private Optional<CodeLocation> locationOf(String className) {
         return space.program().file(className.replace('.', '/')).map(ProgramSource.ClassFile::location);
+    }
+
+    @Override
+    public void bufferCreated(Object stream, Supplier<Origin> origin) {
+        buffers.add(stream, origin);
     }
 
     private void printed(String stream, String line) {
@@ -204,6 +214,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     public void ended() {
         if (!isOver) {
             isOver = true;
+            buffers.recordLosses();
             threads.end();
             GarbageHooks.processEnded(statics);
             machine.keep(failures.unreported());
@@ -227,7 +238,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     public void exit(int status, boolean runsHooks) {
         if (exit == null) {
             exit = status;
-            activities.record(Activity.Kind.EXIT, Integer.toString(status), "");
+            activities.record(Activity.Kind.EXIT, Integer.toString(status), wasAskedToStop ? "asked to stop" : "");
             List<Thread> hooks = runsHooks ? List.copyOf(shutdownHooks) : List.of();
             host.later(
                     0,
@@ -261,6 +272,7 @@ final class MachineProcess implements Booted, ThreadOwner {
             host.later(1_000_000, "exit", this::haltOnceOver);
         } else {
             files.deleteOnExit();
+            buffers.recordLosses();
             threads.end();
             sockets.stack().close();
             haltOnceFlushed(host.worldNow() + FLUSH_NANOS);

@@ -1,10 +1,12 @@
 package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.thread.Handoff;
 import org.jspecify.annotations.Nullable;
 
-/** Can be read after it was written to, and then no more; wakes selectors. */
+/** An eventfd, with which the JDK wakes a selector. A write makes it readable until the next read. */
 final class Signal extends Descriptor {
+    private final Handoff handoff = new Handoff();
     private boolean isSet;
 
     @Override
@@ -16,12 +18,14 @@ final class Signal extends Descriptor {
     byte @Nullable [] read(int most) {
         boolean was = isSet;
         isSet = false;
+        handoff.take();
         return was ? new byte[8] : null;
     }
 
     @Override
     int write(byte[] data) {
         isSet = true;
+        handoff.give();
         changed();
         return data.length;
     }

@@ -21,11 +21,14 @@ public record Cause(
         UNSYNCED_DATA,
         UNSYNCED_RENAME,
         UNSYNCED_CREATION,
+        UNSYNCED_DELETION,
         UNFLUSHED_BUFFER,
         LOST_RESPONSE,
         TIMEOUT,
+        NO_RESPONSE,
         PAUSE,
         PROCESS_DEATH,
+        THREAD_DEATH,
         DEADLOCK,
     }
 

@@ -3,18 +3,60 @@ package dev.ariadne.sim.story;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
-/** Finds the likely causes of a failure in the activities of a traced run. */
+/**
+ * Finds the likely causes of a failure in the activities of a traced run.
+ *
+ * <p>Most faults do harmless damage, so each analysis scores its findings by the evidence that connects them with the failure. A finding
+ * needs 40 points. The weights are chosen so that a mere consequence of a fault stays below that, and one independent piece of evidence
+ * lifts it above: for example, the failure's message quotes the affected data, or shrinking has kept the fault.
+ */
 public final class Causes {
     private static final int CAUSES_MAX = 3;
+    private static final int SCORE_MIN = 40;
+
+    /** A finding is dropped if it has less than this share of the best score. */
+    private static final double SHARE_MIN = 0.6;
 
     private Causes() {}
 
-    /** Returns at most three likely causes, the most likely first. The list is empty if the run has no evidence for any cause. */
+    /** Returns at most three likely causes of different kinds, the most likely first. The list is empty if the run passed or has no evidence for any cause. */
     public static List<Cause> of(Chronicle chronicle) {
-        List<Cause> found = new ArrayList<>(ProcessDeaths.find(chronicle));
-        found.sort(Comparator.comparingInt(Cause::score).reversed());
-        return List.copyOf(found.subList(0, Math.min(CAUSES_MAX, found.size())));
+        return of(chronicle, false);
+    }
+
+    /**
+     * Like {@link #of(Chronicle)}.
+     *
+     * @param isShrunk whether the run has only faults without which it would pass, which is evidence against each of them
+     */
+    public static List<Cause> of(Chronicle chronicle, boolean isShrunk) {
+        if (chronicle.violation().isEmpty() || chronicle.activities().isEmpty()) {
+            return List.of();
+        }
+        Evidence run = new Evidence(chronicle, isShrunk);
+        List<Cause> found = new ArrayList<>();
+        found.addAll(Deadlocks.find(run));
+        found.addAll(FileLosses.find(run));
+        found.addAll(ProcessDeaths.find(run));
+        found.addAll(UnansweredRequests.find(run));
+        found.addAll(Pauses.find(run));
+        found.sort(Comparator.comparingInt(Cause::score)
+                .thenComparingLong(Cause::time)
+                .reversed());
+
+        List<Cause> likely = new ArrayList<>();
+        Set<Cause.Kind> seen = EnumSet.noneOf(Cause.Kind.class);
+        for (Cause cause : found) {
+            boolean isStrong =
+                    cause.score() >= Math.max(SCORE_MIN, SHARE_MIN * found.get(0).score());
+            if (isStrong && likely.size() < CAUSES_MAX && seen.add(cause.kind())) {
+                likely.add(cause);
+            }
+        }
+        return List.copyOf(likely);
     }
 }

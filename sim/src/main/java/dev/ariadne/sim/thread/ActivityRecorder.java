@@ -2,31 +2,52 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.process.ThreadedHost;
-import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Activity.Category;
+import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
+import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Origin;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Records the activities of a process in a traced run, and finds the line of the user's code that caused each one. */
+/** Records the activities of a process in a traced run, each with the line of the user's code that caused it. */
 public final class ActivityRecorder implements ActivityLog {
-    private static final int FRAMES_MAX = 4;
-
     private final ThreadedHost host;
     private final boolean isOn;
-    private final Predicate<String> isUserClass;
-    private final Map<String, Boolean> userClasses = new HashMap<>();
+    private final Origins origins;
+    private final LastPause lastPause;
 
-    /** @param isUserClass whether a class, given by name, belongs to the user's code and not to a library */
-    public ActivityRecorder(ThreadedHost host, Predicate<String> isUserClass) {
+    /** A separate object, so that the trace does not keep a process reachable after it has ended. */
+    private static final class LastPause {
+        final int machine;
+        long start = Long.MIN_VALUE;
+
+        LastPause(int machine) {
+            this.machine = machine;
+        }
+
+        void onEvent(Event event) {
+            if (event.subject() == machine && event.kind().equals("pause")) {
+                start = event.time();
+            }
+        }
+    }
+
+    ActivityRecorder(ThreadedHost host, Predicate<String> isUserClass) {
         this.host = host;
-        this.isUserClass = isUserClass;
         isOn = host.trace().keepsActivities();
+        origins = new Origins(isUserClass);
+        lastPause = new LastPause(host.id());
+        host.trace().watch(lastPause::onEvent);
+    }
+
+    /** Returns an observer for a new thread, or null if the run is not traced. */
+    @Nullable
+    ThreadObserver observe(SimThread thread) {
+        return isOn ? new ThreadObserver(thread, origins) : null;
     }
 
     @Override
@@ -35,16 +56,61 @@ public final class ActivityRecorder implements ActivityLog {
     }
 
     @Override
-    public void record(Activity.Kind kind, String target, int peer, long id, long position, long bytes, String text) {
+    public void record(Kind kind, String target, int peer, long id, long position, long bytes, String text) {
         if (isOn) {
-            SimThread.simulate(() -> host.trace()
-                    .add(host.worldNow(), host.id(), currentOrigin(), kind, target, peer, id, position, bytes, text));
+            SimThread.simulate(() -> {
+                ThreadObserver observer = currentObserver();
+                Origin origin = observer == null ? Origin.NONE : originOf(kind, observer);
+                if (observer != null && kind.isEffect()) {
+                    recordStaleClock(observer, kind);
+                }
+                host.trace().add(host.worldNow(), host.id(), origin, kind, target, peer, id, position, bytes, text);
+            });
         }
     }
 
-    /** Records an activity whose origin is not the calling thread's stack. */
-    public void record(Origin origin, Activity.Kind kind, String target, long position, String text) {
+    static @Nullable ThreadObserver currentObserver() {
+        return Guest.of(Thread.currentThread()) instanceof SimThread thread ? thread.observer : null;
+    }
+
+    private Origin originOf(Kind kind, ThreadObserver observer) {
+        Origin own = observer.here();
+        if (origins.isOfUser(own)) {
+            return own;
+        } else if (kind == Kind.RECEIVE) {
+            observer.expectHandler();
+            return own;
+        }
+        // An event loop sends what other code has queued, whereas a library usually decides by itself what to do with
+        // its files.
+        boolean isQueued = kind.category() == Category.FILE
+                ? own.frames().isEmpty()
+                : kind == Kind.CONNECT || kind == Kind.REQUEST || kind == Kind.RESPONSE;
+        return isQueued ? observer.onBehalfOf(own) : own;
+    }
+
+    private void recordStaleClock(ThreadObserver observer, Kind effect) {
+        ThreadObserver.Visit reading = observer.clockReadingFor(effect);
+        if (reading != null && reading.time() <= lastPause.start) {
+            add(reading.origin(), Kind.STALE_CLOCK, "", reading.time(), "");
+        }
+    }
+
+    private void add(Origin origin, Kind kind, String target, long position, String text) {
         host.trace().add(host.worldNow(), host.id(), origin, kind, target, 0, 0, position, 0, text);
+    }
+
+    /** Records a timeout if the current thread, whose timed wait has just expired, was waiting for a future. */
+    void waitExpired(SimThread thread) {
+        StackTraceElement[] stack = new Throwable().getStackTrace();
+        if (Arrays.stream(stack).anyMatch(ActivityRecorder::isTimedGet)) {
+            add(origins.of(thread, stack), Kind.TIMEOUT, "a future", 0, "");
+        }
+    }
+
+    private static boolean isTimedGet(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return frame.getMethodName().equals("get") && type.startsWith("java.util.concurrent.") && type.contains("Future");
     }
 
     /**
@@ -55,54 +121,33 @@ public final class ActivityRecorder implements ActivityLog {
     public void uncaught(SimThread thread, List<Throwable> chain, String description) {
         Origin origin = null;
         for (Throwable thrown : chain) {
-            Origin next = origin(thread, stackOf(thread, thrown));
-            if (origin == null || isOfUser(next)) {
+            Origin next = origins.of(thread, Stacks.of(thread, thrown));
+            if (origin == null || origins.isOfUser(next)) {
                 origin = next;
             }
         }
-        record(Objects.requireNonNull(origin), Activity.Kind.UNCAUGHT, "", 0, description);
+        add(Objects.requireNonNull(origin), Kind.UNCAUGHT, "", 0, description);
     }
 
-    /** An exception keeps the first stack trace that is requested, so request it as the program would. */
-    private static StackTraceElement[] stackOf(SimThread thread, Throwable thrown) {
-        boolean wasInside = thread.inside;
-        thread.inside = false;
-        try {
-            return thrown.getStackTrace();
-        } finally {
-            thread.inside = wasInside;
+    /** Records where each thread of a deadlock waits, followed by where the lock that it waits for was taken, if there is one. */
+    public void deadlock(List<SimThread> threads) {
+        if (!isOn) {
+            return;
         }
-    }
-
-    private boolean isOfUser(Origin origin) {
-        return !origin.frames().isEmpty() && isUser(origin.frames().get(0).getClassName());
-    }
-
-    private Origin currentOrigin() {
-        return Guest.of(Thread.currentThread()) instanceof SimThread thread
-                ? origin(thread, new Throwable().getStackTrace())
-                : Origin.NONE;
-    }
-
-    /** Returns the origin for a stack of a thread: its frames in the user's code, or else its frames in libraries. */
-    public Origin origin(SimThread thread, StackTraceElement[] stack) {
-        List<StackTraceElement> program = new ArrayList<>();
-        for (StackTraceElement frame : stack) {
-            if (Stacks.isOfProgram(frame)
-                    && !frame.getClassName().startsWith("dev.ariadne.checker.")
-                    && !frame.getMethodName().startsWith("$ariadne$")) {
-                program.add(frame);
+        SimThread.simulate(() -> {
+            for (SimThread thread : threads) {
+                Origin waiting = origins.of(thread, Stacks.of(thread.thread()));
+                Monitors.Holding holding = Monitors.holding(thread);
+                if (holding == null) {
+                    add(waiting, Kind.LOCK_WAIT, "", 0, "");
+                    continue;
+                }
+                SimThread owner = holding.owner();
+                Throwable acquisition = holding.acquisition();
+                StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.getStackTrace();
+                add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.thread().getName());
+                add(origins.of(owner, taken), Kind.LOCK_HELD, holding.name(), 0, owner.isAlive() ? "" : "ended");
             }
-        }
-        List<StackTraceElement> user = innermost(program.stream().filter(frame -> isUser(frame.getClassName())));
-        return new Origin(thread.thread().getName(), user.isEmpty() ? innermost(program.stream()) : user, false);
-    }
-
-    private static List<StackTraceElement> innermost(Stream<StackTraceElement> frames) {
-        return frames.limit(FRAMES_MAX).toList();
-    }
-
-    private boolean isUser(String className) {
-        return userClasses.computeIfAbsent(className, isUserClass::test);
+        });
     }
 }

@@ -40,6 +40,10 @@ public final class Monitors {
         /** Orders the monitors of one owner by the time of their acquisition. */
         long acquisition;
 
+        /** Has the stack with which the owner entered; null unless the run is traced. */
+        @Nullable
+        Throwable stack;
+
         /** Those who want to enter, in order. */
         final ArrayDeque<SimThread> entering = new ArrayDeque<>(0);
 
@@ -92,6 +96,9 @@ public final class Monitors {
         monitor.owner = thread;
         monitor.entered = times;
         monitor.acquisition = ++acquisitions;
+        if (thread.observer != null) {
+            monitor.stack = SimThread.simulate(() -> new Throwable());
+        }
     }
 
     /** Lines a thread up for a monitor that another one holds. */
@@ -300,20 +307,35 @@ public final class Monitors {
         return false;
     }
 
-    private record Holding(String what, SimThread owner) {}
+    /**
+     * A monitor or lock that a thread waits for, and its holder.
+     *
+     * @param what describes it in the message of a deadlock
+     * @param name a shorter description, without packages
+     * @param acquisition has the stack with which the holder took it; null unless the run is traced
+     */
+    record Holding(String what, String name, SimThread owner, @Nullable Throwable acquisition) {}
 
-    private static @Nullable Holding holding(SimThread thread) {
-        if (thread.waitsFor instanceof Monitor monitor) {
-            SimThread owner = monitor.owner;
-            return owner == null ? null : new Holding("the monitor of " + text(monitor.object), owner);
+    /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
+    static @Nullable Holding holding(SimThread thread) {
+        if (thread.waitsFor instanceof Monitor monitor && monitor.owner != null) {
+            Object object = monitor.object;
+            String name = object instanceof Class<?> type ? shortName(type) + ".class" : shortName(object.getClass());
+            return new Holding("the monitor of " + text(object), name + " monitor", monitor.owner, monitor.stack);
         }
         if (thread.waitsFor instanceof AbstractOwnableSynchronizer lock) {
             Thread owner = lockOwner(lock);
-            return owner != null && Guest.of(owner) instanceof SimThread simulated
-                    ? new Holding("the lock " + text(lock), simulated)
-                    : null;
+            if (owner != null && Guest.of(owner) instanceof SimThread holder) {
+                Throwable stack = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
+                String name = shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
+                return new Holding("the lock " + text(lock), name, holder, stack);
+            }
         }
         return null;
+    }
+
+    private static String shortName(Class<?> type) {
+        return type.getName().substring(type.getName().lastIndexOf('.') + 1);
     }
 
     private static String text(Object object) {

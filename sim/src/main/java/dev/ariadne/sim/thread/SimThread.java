@@ -6,6 +6,7 @@ import dev.ariadne.sim.hook.Continuations;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.TestThreads;
+import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Timer;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A simulated thread and its scheduling state. The driver, which is the real thread that runs the world, calls {@link #goOn} and {@link #kill}.
  * All other methods run on the simulated thread that has the turn.
  */
-public final class SimThread extends ProcessGuest {
+public final class SimThread extends ProcessGuest implements TraceHooks.Listener {
     private enum State {
         READY,
         RUNNING,
@@ -100,6 +101,9 @@ public final class SimThread extends ProcessGuest {
     @Nullable
     Object waitsFor;
 
+    /** Null unless the run is traced. */
+    final @Nullable ThreadObserver observer;
+
     private final HeldMonitors jdkMonitors = new HeldMonitors(this);
 
     /** A JVM monitor that this thread holds and must release while it waits. */
@@ -126,6 +130,7 @@ public final class SimThread extends ProcessGuest {
         this.thread = thread;
         this.number = number;
         label = "thread" + number;
+        observer = threads.activities().observe(this);
         draws = threads.host.draws("thread.draws." + number);
         if (threads.relay.carriers().areUsed() && !TestThreads.isClaimed(thread)) {
             continuation = Continuations.of(this::live);
@@ -415,6 +420,9 @@ public final class SimThread extends ProcessGuest {
     public void point() {
         checkAlive();
         threads.detail("point", label);
+        if (observer != null) {
+            simulate(observer::atSchedulingPoint);
+        }
         if (threads.preempts()) {
             yieldNow();
         }
@@ -483,6 +491,9 @@ public final class SimThread extends ProcessGuest {
             showWaiting(isTimed);
             waitForThreads(nanos, true);
             waitsFor = null;
+            if (timedOut && observer != null) {
+                simulate(() -> threads.activities().waitExpired(this));
+            }
         } else {
             point();
         }
@@ -665,6 +676,24 @@ public final class SimThread extends ProcessGuest {
         }
         lastUncaught = exception;
         return simulate(() -> threads.owner.uncaught(this, exception));
+    }
+
+    // Observations for traced runs.
+
+    @Override
+    public void lockChanged(AbstractOwnableSynchronizer lock, boolean isHeld) {
+        ThreadObserver present = observer;
+        if (present != null) {
+            simulate(() -> present.lockChanged(lock, isHeld));
+        }
+    }
+
+    @Override
+    public void bufferCreated(Object stream) {
+        ThreadObserver present = observer;
+        if (present != null) {
+            simulate(() -> threads.owner.bufferCreated(stream, present::here));
+        }
     }
 
     // Monitors.

@@ -39,6 +39,11 @@ public final class Stacks {
 
     /** Like {@link #place(Throwable)}, for an exception that the current thread may still print. */
     public static String place(SimThread current, Throwable thrown) {
+        return place(of(current, thrown));
+    }
+
+    /** Returns the stack trace of an exception that the current thread may still print. */
+    static StackTraceElement[] of(SimThread current, Throwable thrown) {
         // An exception keeps its first stack trace, and the simulator's frames are removed only when the program
         // requests it.
         boolean wasInside = current.inside;
@@ -49,7 +54,7 @@ public final class Stacks {
         } finally {
             current.inside = wasInside;
         }
-        return place(plain(stack));
+        return plain(stack);
     }
 
     /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */

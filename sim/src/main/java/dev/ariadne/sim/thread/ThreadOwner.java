@@ -3,6 +3,7 @@ package dev.ariadne.sim.thread;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.world.Origin;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The process that threads belong to: what they ask that is not about threads. */
@@ -90,6 +92,14 @@ public interface ThreadOwner {
     default long startEpochMillis() {
         return 0;
     }
+
+    /** Returns whether a class, given by name, belongs to the user's code and not to a library or the JDK. */
+    default boolean isUserClass(String name) {
+        return false;
+    }
+
+    /** Is called in a traced run when a thread has created a buffered stream or writer. */
+    default void bufferCreated(Object stream, Supplier<Origin> origin) {}
 
     NetCalls net();
 

@@ -20,6 +20,9 @@ public final class Threads {
     /** A thread that has looked so often gives way: it may wait for the time to pass. */
     private static final int READINGS_MAX = 2_000;
 
+    /** A traced run looks at the stack for at most this many readings of the clock in one slice, so that a busy wait stays cheap. */
+    private static final int READINGS_OBSERVED = 32;
+
     /** Some bugs show where threads alternate often, and others where one of them gets far while another stands still. */
     private static final int[] PLACES_PER_PREEMPTION = {3, 8, 24, 72};
 
@@ -31,6 +34,7 @@ public final class Threads {
     final Monitors shared;
 
     final Relay relay;
+    private final ActivityRecorder activities;
 
     /** The identity token of the process. */
     final Object process = new Object();
@@ -73,11 +77,16 @@ public final class Threads {
         this.owner = owner;
         this.shared = shared;
         this.relay = relay;
+        activities = new ActivityRecorder(host, owner::isUserClass);
         startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
         choice = host.draws("thread.choice");
         preemption = host.draws("thread.preemption");
         placesPerPreemption = PLACES_PER_PREEMPTION[preemption.nextInt(PLACES_PER_PREEMPTION.length)];
+    }
+
+    public ActivityRecorder activities() {
+        return activities;
     }
 
     /** Starts a thread from outside, such as the first of a process. */
@@ -139,6 +148,11 @@ public final class Threads {
     void makeReady(SimThread thread) {
         detail("wakes", thread.label());
         thread.cause = host.trace().cause();
+        ThreadObserver woken = thread.observer;
+        ThreadObserver waker = woken == null || running == null ? null : running.observer;
+        if (woken != null && waker != null && waker != woken && waker == ActivityRecorder.currentObserver()) {
+            SimThread.simulate(() -> woken.worksFor(waker.sampleUserCode()));
+        }
         ready.add(thread);
         callSlice();
     }
@@ -203,6 +217,9 @@ public final class Threads {
 
     /** The local monotonic clock, which goes on a little with every look. */
     long nanoTime(SimThread thread) {
+        if (thread.observer != null && readings < READINGS_OBSERVED) {
+            SimThread.simulate(thread.observer::readsClock);
+        }
         thread.useProcessor(READING_NANOS);
         if (++readings > READINGS_MAX) {
             thread.spinsOnClock();

@@ -60,7 +60,7 @@ public record Activity(
         LEFT_EMPTY(Category.FILE, "left empty"),
         /** A power loss undid a change of a directory entry. The text says whether the file is "missing", "reverted" or "reappeared". */
         LOST_NAME(Category.FILE, "lost the change of the entry"),
-        /** The process ended with data for a file in a buffer of its own. The text is an excerpt. */
+        /** The process ended with data for a file in a buffer of its own. The origin is where the buffer was created. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),
         CONNECT(Category.NETWORK, "connect to"),
         ACCEPT(Category.NETWORK, "accept from"),
@@ -76,15 +76,15 @@ public record Activity(
         TIMEOUT(Category.NETWORK, "timeout waiting for"),
         /** Prints a line. The target is {@code out} or {@code err}, and the text is the whole line. */
         LOG(Category.LOG, "log"),
-        /** A thread resumes after a pause. The origin is where it had last read the clock, and the position is when. */
+        /** The next activity is by a thread that last read the clock before a pause. The origin is where, and the position is when. */
         STALE_CLOCK(Category.THREAD, "clock last read before the pause"),
-        /** A deadlocked thread waits for the target lock. The text is the name of the thread that holds it, if any. */
-        LOCK_WAIT(Category.THREAD, "wait for lock"),
-        /** A deadlocked thread holds the target lock. The origin is where it took the lock. */
-        LOCK_HELD(Category.THREAD, "hold lock"),
+        /** A deadlocked thread waits for the target lock, which the thread named by the text holds. Both are empty for other waits. */
+        LOCK_WAIT(Category.THREAD, "wait forever for"),
+        /** Follows a {@link #LOCK_WAIT}. The origin is where the lock was taken. The text is "ended" if its holder has ended. */
+        LOCK_HELD(Category.THREAD, "hold"),
         /** A thread ends with an exception, which the text describes. The origin is where it was thrown. */
         UNCAUGHT(Category.PROCESS, "uncaught exception"),
-        /** The process begins to exit. The target is the exit status. */
+        /** The process begins to exit. The target is the exit status. The text is empty unless the process was asked to stop. */
         EXIT(Category.PROCESS, "exit with status");
 
         private final Category category;
@@ -97,6 +97,11 @@ public record Activity(
 
         public Category category() {
             return category;
+        }
+
+        /** Returns whether activities of this kind change something outside the process: they send data or change a file. */
+        public boolean isEffect() {
+            return this == REQUEST || this == RESPONSE || this == WRITE || this == RENAME || this == DELETE;
         }
     }
 

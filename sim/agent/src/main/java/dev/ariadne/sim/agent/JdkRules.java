@@ -22,6 +22,7 @@ final class JdkRules {
         FileRules.add(rules);
         ProcessRules.add(rules);
         SecurityManagerRules.add(rules);
+        TraceRules.add(rules);
         return rules;
     }
 

@@ -1,0 +1,102 @@
+package dev.ariadne.sim.story;
+
+import com.google.common.base.Splitter;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A traced run and its failure, with the queries that all analyses of {@link Causes} share. */
+final class Evidence {
+    /** A failure that comes this soon after an activity is probably connected with it. */
+    private static final long SOON_NANOS = 100_000_000;
+
+    /** Matches a word that is specific enough to identify data, such as {@code order-17}. */
+    private static final Pattern IDENTIFIER = Pattern.compile("(?=[\\w-]*\\d)\\w[\\w-]{2,}\\w");
+
+    final Disruptions disruptions;
+    private final Chronicle chronicle;
+    private final List<Activity> activities;
+    private final String failure;
+    private final long failureTime;
+    private final boolean isShrunk;
+
+    Evidence(Chronicle chronicle, boolean isShrunk) {
+        this.isShrunk = isShrunk;
+        this.chronicle = chronicle;
+        failure = chronicle.violation().map(Event::text).orElse("");
+        failureTime = chronicle.violation().map(Event::time).orElse(Long.MAX_VALUE);
+        activities = chronicle.activities();
+        disruptions = new Disruptions(chronicle);
+    }
+
+    List<Activity> activities() {
+        return activities;
+    }
+
+    String name(long machine) {
+        return chronicle.nameOf(machine);
+    }
+
+    /** Returns whether the failure needs all faults of the run, or the run has only one. Whatever a fault did is then a suspect. */
+    boolean isEveryFaultSuspect() {
+        return isShrunk || disruptions.faultCount() <= 1;
+    }
+
+    long failureTime() {
+        return failureTime;
+    }
+
+    /** Returns the later activities of all machines, the earliest first. */
+    Stream<Activity> after(Activity activity) {
+        return activities.subList(activity.number(), activities.size()).stream();
+    }
+
+    /** Returns the later activities of the same machine, the earliest first. */
+    Stream<Activity> afterOnMachine(Activity activity) {
+        return after(activity).filter(other -> other.machine() == activity.machine());
+    }
+
+    /** Returns the earlier activities of the same machine, the latest first. */
+    Stream<Activity> beforeOnMachine(Activity activity) {
+        return IntStream.range(1, activity.number())
+                .mapToObj(back -> activities.get(activity.number() - 1 - back))
+                .filter(other -> other.machine() == activity.machine());
+    }
+
+    boolean failsSoonAfter(Activity activity) {
+        return failureTime >= activity.time() && failureTime - activity.time() <= SOON_NANOS;
+    }
+
+    boolean failureMatches(Pattern pattern) {
+        return pattern.matcher(failure).find();
+    }
+
+    /** Returns whether the failure's message contains a text that is not merely a part of a longer word or number. */
+    boolean failureContains(String text) {
+        for (int at = failure.indexOf(text); at >= 0 && !text.isEmpty(); at = failure.indexOf(text, at + 1)) {
+            if (!isWordCharacter(at - 1) && !isWordCharacter(at + text.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isWordCharacter(int at) {
+        return at >= 0 && at < failure.length() && Character.isLetterOrDigit(failure.charAt(at));
+    }
+
+    /** Returns whether the failure's message quotes a line or an identifier from an excerpt of data. */
+    boolean failureQuotes(String excerpt) {
+        for (String line : Splitter.on("\\n").trimResults().split(Excerpts.payload(excerpt).replace("\\r", ""))) {
+            if ((line.length() >= 4 && failureContains(line))
+                    || IDENTIFIER.matcher(line).results().anyMatch(word -> failureContains(word.group()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.ariadne.sim.thread;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the user's source line from a thread that wakes an event loop to that loop, even if the loop was not asleep. It does nothing unless
+ * the run is traced.
+ */
+public final class Handoff {
+    private ThreadObserver.@Nullable Visit source;
+
+    /** Notes that the current thread has queued work. */
+    public void give() {
+        ThreadObserver observer = ActivityRecorder.currentObserver();
+        if (observer != null) {
+            SimThread.simulate(() -> {
+                source = observer.sampleUserCode();
+            });
+        }
+    }
+
+    /** Notes that the current thread is about to do the queued work. */
+    public void take() {
+        ThreadObserver observer = source == null ? null : ActivityRecorder.currentObserver();
+        if (observer != null) {
+            observer.worksFor(source);
+            source = null;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.ariadne.sim.thread;
+
+import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.Origin;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers, in a traced run, where one thread has recently been: the user's code that gave it its work, its last reading of the clock, and
+ * the places at which it took its locks. All methods must run with the hooks off.
+ */
+final class ThreadObserver {
+    /** After this many samples in a row without the user's code, the thread is sampled only occasionally. */
+    private static final int MISSES_MAX = 1_000;
+
+    private static final int OCCASIONALLY = 64;
+
+    /** The number of scheduling points after a socket read at which an event loop is sampled to find the user's handler. */
+    private static final int POINTS_SAMPLED = 200;
+
+    /** Bounds the list of a thread that never releases its locks. */
+    private static final int LOCKS_MAX = 1_024;
+
+    private static final StackWalker WALKER = StackWalker.getInstance();
+
+    /** A place in the user's code, and the time at which a thread was there. */
+    record Visit(Origin origin, long time) {}
+
+    private record HeldLock(AbstractOwnableSynchronizer lock, Throwable acquisition) {}
+
+    private final SimThread thread;
+    private final Origins origins;
+    private final List<HeldLock> locks = new ArrayList<>();
+
+    /** The latest known place in the user's code, on this thread or on a thread that woke it. */
+    private @Nullable Visit lastUserCode;
+
+    private @Nullable Visit lastClockReading;
+    private final Set<Kind> effectsSinceReading = EnumSet.noneOf(Kind.class);
+    private int misses;
+    private int pointsToSample;
+
+    ThreadObserver(SimThread thread, Origins origins) {
+        this.thread = thread;
+        this.origins = origins;
+    }
+
+    private long now() {
+        return thread.threads.host.worldNow();
+    }
+
+    /** Returns the origin of the thread's current stack. Must run on the thread. */
+    Origin here() {
+        Origin origin = origins.of(thread, new Throwable().getStackTrace());
+        if (origins.isOfUser(origin)) {
+            lastUserCode = new Visit(origin, now());
+            misses = 0;
+        }
+        return origin;
+    }
+
+    /** Returns the user's code on whose behalf the thread probably works, or the given origin if none is known. */
+    Origin onBehalfOf(Origin own) {
+        return lastUserCode == null
+                ? own
+                : new Origin(own.thread(), lastUserCode.origin().frames(), true);
+    }
+
+    /** Returns the latest known place in the user's code, usually after a look at the stack. Must run on the thread. */
+    @Nullable
+    Visit sampleUserCode() {
+        if (++misses <= MISSES_MAX || misses % OCCASIONALLY == 0) {
+            here();
+        }
+        return lastUserCode;
+    }
+
+    /** Notes that a thread that was at the given place has started or woken this thread, and may thereby have given it work. */
+    void worksFor(@Nullable Visit source) {
+        if (source != null && (lastUserCode == null || source.time() >= lastUserCode.time())) {
+            lastUserCode = source;
+        }
+    }
+
+    /** Notes that a library or the JDK has read from a socket. The user's handler may run next, and return before anything is sent. */
+    void expectHandler() {
+        pointsToSample = POINTS_SAMPLED;
+    }
+
+    void atSchedulingPoint() {
+        if (pointsToSample > 0) {
+            pointsToSample--;
+            sampleUserCode();
+        }
+    }
+
+    // The clock.
+
+    /** Notes a reading of the clock, unless a library or a timeout in the JDK makes it. */
+    void readsClock() {
+        Optional<String> reader = WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .filter(type -> !isClock(type))
+                .findFirst());
+        if (reader.isPresent() && origins.isUser(reader.get())) {
+            lastClockReading = new Visit(here(), now());
+            effectsSinceReading.clear();
+        }
+    }
+
+    private static boolean isClock(String type) {
+        return type.startsWith("dev.ariadne.sim.")
+                || type.startsWith("java.time.")
+                || type.equals("java.lang.System")
+                || type.equals("java.util.Date")
+                || type.equals("jdk.internal.misc.VM");
+    }
+
+    /** Notes an effect. Returns the last reading of the clock if this is the first effect of its kind since then, or else null. */
+    @Nullable
+    Visit clockReadingFor(Kind effect) {
+        return effectsSinceReading.add(effect) ? lastClockReading : null;
+    }
+
+    // Locks of java.util.concurrent.
+
+    void lockChanged(AbstractOwnableSynchronizer lock, boolean isHeld) {
+        locks.removeIf(held -> held.lock() == lock);
+        if (isHeld && locks.size() < LOCKS_MAX) {
+            locks.add(new HeldLock(lock, new Throwable()));
+        }
+    }
+
+    /** Returns the stack with which the thread took a lock that it holds, or null if that is unknown. */
+    @Nullable
+    Throwable acquisitionOf(AbstractOwnableSynchronizer lock) {
+        for (HeldLock held : locks) {
+            if (held.lock() == lock) {
+                return held.acquisition();
+            }
+        }
+        return null;
+    }
+}
