@@ -1,0 +1,140 @@
+package planted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Cause.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks the explanations of programs that have the same kinds of bugs as {@link SixBugs}, but are built differently. */
+class CausesTest {
+    /** Returns the text of the most likely cause, after checking its kind and that it names the marked source lines. */
+    private static String explain(Class<?> bugs, String method, Kind kind, String... marks) {
+        List<Cause> causes = TracedRun.of(bugs, method, 1).causes();
+        assertThat(causes).extracting(Cause::kind).startsWith(kind);
+        String text = String.join("\n", causes.get(0).lines());
+        for (String mark : marks) {
+            assertThat(text).containsPattern(SourceLines.of(bugs, mark) + "\\b");
+        }
+        return text;
+    }
+
+    private static void assertUnexplained(Class<?> bugs, String method, String failure) {
+        TracedRun run = TracedRun.of(bugs, method, 1);
+        assertThat(run.sim().violation()).asString().contains(failure);
+        assertThat(run.causes()).isEmpty();
+    }
+
+    @Test
+    void unsynced_write_to_a_channel_names_the_thread_and_the_last_sync() {
+        assertThat(explain(FileBugs.class, "channel_on_an_executor", Kind.UNSYNCED_DATA, "channel", "last sync"))
+                .contains("discarded 6 bytes of data.db", "thread \"pool-1-thread-1\"", "\"row-2\"");
+    }
+
+    @Test
+    void asynchronous_write_is_attributed_to_the_line_that_queued_it() {
+        explain(FileBugs.class, "asynchronous_channel", Kind.UNSYNCED_DATA, "asynchronous");
+    }
+
+    @Test
+    void buffered_write_is_attributed_to_its_flush() {
+        assertThat(explain(FileBugs.class, "flushed_writer", Kind.UNSYNCED_DATA, "flush"))
+                .contains("the file was never synced");
+    }
+
+    @Test
+    void store_to_a_mapped_file_is_attributed_to_the_mapping() {
+        assertThat(explain(FileBugs.class, "mapped_file", Kind.UNSYNCED_DATA, "map"))
+                .contains("discarded 5 bytes of data.db", "memory mapping");
+    }
+
+    @Test
+    void data_in_a_buffer_is_lost_at_a_kill_or_an_exit() {
+        assertThat(explain(FileBugs.class, "unflushed_writers", Kind.UNFLUSHED_BUFFER, "buffer"))
+                .contains("was killed", "6 bytes for data.db");
+        assertThat(explain(FileBugs.class, "unflushed_file_writer_at_exit", Kind.UNFLUSHED_BUFFER, "file writer"))
+                .contains("exited", "never flushed");
+    }
+
+    @Test
+    void file_left_empty_by_a_rename_outranks_the_death_that_it_causes() {
+        assertThat(explain(FileBugs.class, "rename_before_sync", Kind.UNSYNCED_RENAME, "early rename", "parse"))
+                .contains("left epoch empty", "NumberFormatException");
+    }
+
+    @Test
+    void lost_directory_entries_name_the_call_that_changed_them() {
+        assertThat(explain(FileBugs.class, "creation_without_directory_sync", Kind.UNSYNCED_CREATION, "create"))
+                .contains("creation of _SUCCESS");
+        explain(FileBugs.class, "deletion_without_directory_sync", Kind.UNSYNCED_DELETION, "delete");
+    }
+
+    @Test
+    void lost_log_files_and_temporary_files_are_not_causes() {
+        assertUnexplained(FileBugs.class, "unrelated_failure_after_harmless_losses", "row-3");
+    }
+
+    @Test
+    void retry_over_http_names_the_call_of_the_client_and_the_handler() {
+        assertThat(explain(NetworkBugs.class, "http_retry", Kind.LOST_RESPONSE, "http request", "http response"))
+                .contains("\"POST /orders one book\"", "partitioned", "retried the same request", "order 2");
+    }
+
+    @Test
+    void retry_of_a_datagram_is_recognized() {
+        assertThat(explain(NetworkBugs.class, "datagram_retry", Kind.LOST_RESPONSE, "datagram"))
+                .contains("order 1", "order 2");
+    }
+
+    @Test
+    void harmless_retry_is_not_a_cause() {
+        assertUnexplained(NetworkBugs.class, "unrelated_failure_after_harmless_retries", "something else");
+    }
+
+    @Test
+    void timeouts_name_the_pause_or_the_partition() {
+        assertThat(explain(NetworkBugs.class, "http_timeout_during_a_pause", Kind.TIMEOUT, "http request"))
+                .contains("shop was paused");
+        assertThat(explain(NetworkBugs.class, "future_timeout_during_a_partition", Kind.TIMEOUT, "future"))
+                .contains("was partitioned");
+    }
+
+    @Test
+    void client_without_a_timeout_names_its_unanswered_request() {
+        assertThat(explain(NetworkBugs.class, "no_timeout_after_a_power_loss", Kind.NO_RESPONSE, "channel request"))
+                .contains("server lost power");
+    }
+
+    @Test
+    void paused_leader_that_checks_no_clock_is_recognized_by_the_takeover() {
+        assertThat(explain(NetworkBugs.class, "leader_flag_outlives_a_pause", Kind.PAUSE, "leader"))
+                .contains("first was paused", "second took over");
+    }
+
+    @Test
+    void deadlock_of_explicit_locks_names_where_each_was_taken() {
+        String[] marks = {"cache held", "cache wanted", "index held", "index wanted"};
+        assertThat(explain(ThreadBugs.class, "locks_on_an_executor", Kind.DEADLOCK, marks))
+                .contains("ReentrantLock", "ReentrantReadWriteLock");
+    }
+
+    @Test
+    void deadlocks_without_a_cycle_of_locks_are_explained() {
+        assertThat(explain(ThreadBugs.class, "lock_of_an_ended_thread", Kind.DEADLOCK, "leaked", "blocked"))
+                .contains("did not release");
+        explain(ThreadBugs.class, "task_waits_for_its_own_executor", Kind.DEADLOCK, "nested");
+    }
+
+    @Test
+    void exit_names_its_call_and_the_logged_exception() {
+        assertThat(explain(ThreadBugs.class, "exit_after_a_logged_error", Kind.PROCESS_DEATH, "exit"))
+                .contains("status 3", "NoSuchFileException: license.key");
+    }
+
+    @Test
+    void death_of_a_background_thread_names_its_exception() {
+        assertThat(explain(ThreadBugs.class, "background_thread_dies", Kind.THREAD_DEATH, "thread"))
+                .contains("ArrayIndexOutOfBoundsException");
+    }
+}

@@ -1,0 +1,216 @@
+package planted;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/** Failing runs in which requests go wrong in different ways. {@link CausesTest} checks their explanations. */
+@SuppressWarnings({"AddressSelection", "FutureReturnValueIgnored"}) // a machine has one address; periodic tasks never end
+class NetworkBugs {
+    private final AtomicInteger orders = new AtomicInteger();
+
+    /** Starts an HTTP server that takes 100 ms for an order. */
+    private Machine shop(Sim sim) {
+        Machine shop = sim.machine("shop");
+        shop.run(() -> {
+            HttpServer http = HttpServer.create(new InetSocketAddress(8080), 0);
+            http.setExecutor(Executors.newFixedThreadPool(2));
+            http.createContext("/", exchange -> {
+                byte[] body = ("order " + orders.incrementAndGet()).getBytes(UTF_8);
+                LockSupport.parkNanos(100_000_000);
+                try (exchange) {
+                    exchange.sendResponseHeaders(200, body.length); // cause: http response
+                    exchange.getResponseBody().write(body);
+                }
+            });
+            http.start();
+        });
+        sim.runFor(ofMillis(100));
+        return shop;
+    }
+
+    private static void order(HttpClient http) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://shop:8080/orders"))
+                .timeout(ofMillis(500))
+                .POST(HttpRequest.BodyPublishers.ofString("one book"))
+                .build();
+        http.send(request, BodyHandlers.ofString()); // cause: http request
+    }
+
+    /** Partitions two machines for a while once the server has counted the first order. */
+    private void partitionAtFirstOrder(Sim sim, Machine server, Machine client, int millis) {
+        sim.runUntil(() -> orders.get() == 1, ofSeconds(1));
+        server.disconnect(client);
+        sim.runFor(ofMillis(millis));
+        server.reconnect(client);
+        sim.runFor(ofSeconds(2));
+    }
+
+    void http_retry(Sim sim) {
+        Machine shop = shop(sim);
+        Machine buyer = sim.machine("buyer");
+        buyer.run(() -> {
+            HttpClient http = HttpClient.newHttpClient();
+            try {
+                order(http);
+            } catch (HttpTimeoutException e) {
+                Thread.sleep(200);
+                order(http);
+            }
+        });
+        partitionAtFirstOrder(sim, shop, buyer, 600);
+        assertThat(orders).hasValue(1);
+    }
+
+    void http_timeout_during_a_pause(Sim sim) {
+        shop(sim).pause(ofSeconds(2));
+        sim.machine("buyer").run(() -> order(HttpClient.newHttpClient()));
+        sim.runFor(ofSeconds(3));
+    }
+
+    void datagram_retry(Sim sim) {
+        Machine shop = sim.machine("shop");
+        shop.run(() -> {
+            try (DatagramSocket socket = new DatagramSocket(9000)) {
+                while (true) {
+                    DatagramPacket packet = new DatagramPacket(new byte[100], 100);
+                    socket.receive(packet);
+                    packet.setData(("order " + orders.incrementAndGet()).getBytes(UTF_8));
+                    Thread.sleep(10);
+                    socket.send(packet);
+                }
+            }
+        });
+        Machine buyer = sim.machine("buyer");
+        buyer.run(() -> {
+            try (DatagramSocket socket = new DatagramSocket()) {
+                socket.connect(new InetSocketAddress("shop", 9000));
+                socket.setSoTimeout(200);
+                for (int i = 0; i < 2; i++) {
+                    socket.send(new DatagramPacket("one book".getBytes(UTF_8), 8)); // cause: datagram
+                    try {
+                        socket.receive(new DatagramPacket(new byte[100], 100));
+                    } catch (SocketTimeoutException e) {
+                        System.out.println("retrying");
+                    }
+                }
+            }
+        });
+        partitionAtFirstOrder(sim, shop, buyer, 100);
+        assertThat(orders).hasValue(1);
+    }
+
+    /** Starts a server that takes 100 ms to respond to a line. */
+    private Machine slowServer(Sim sim) {
+        Machine server = sim.machine("server");
+        server.run(() -> Lines.serve(request -> {
+            orders.incrementAndGet();
+            Thread.sleep(100);
+            return "ok";
+        }));
+        sim.runFor(ofMillis(100));
+        return server;
+    }
+
+    private static int callWithoutTimeout() throws IOException {
+        try (SocketChannel channel = SocketChannel.open(new InetSocketAddress("server", Lines.PORT))) {
+            channel.write(UTF_8.encode("one book\n")); // cause: channel request
+            return channel.read(ByteBuffer.allocate(100));
+        }
+    }
+
+    void future_timeout_during_a_partition(Sim sim) {
+        Machine server = slowServer(sim);
+        Machine client = sim.machine("client");
+        client.run(() -> {
+            Future<Integer> response = Executors.newSingleThreadExecutor().submit(NetworkBugs::callWithoutTimeout);
+            response.get(400, MILLISECONDS); // cause: future
+        });
+        partitionAtFirstOrder(sim, server, client, 1_000);
+    }
+
+    void no_timeout_after_a_power_loss(Sim sim) {
+        Machine server = slowServer(sim);
+        Machine client = sim.machine("client");
+        client.run(NetworkBugs::callWithoutTimeout);
+        sim.runUntil(() -> orders.get() == 1, ofSeconds(1));
+        sim.runFor(ofMillis(90));
+        server.powerOff();
+        sim.runFor(ofSeconds(10));
+        assertThat(client.isUp()).as("client is still running").isFalse();
+    }
+
+    void unrelated_failure_after_harmless_retries(Sim sim) {
+        Machine server = slowServer(sim);
+        Machine client = sim.machine("client");
+        client.run(() -> {
+            try {
+                Lines.call("server", "set colour blue");
+            } catch (SocketTimeoutException e) {
+                Thread.sleep(200);
+                Lines.call("server", "set colour blue");
+            }
+        });
+        partitionAtFirstOrder(sim, server, client, 600);
+        server.pause(ofMillis(100));
+        sim.runFor(ofSeconds(1));
+        sim.always("retried", orders.get() == 2, () -> "the scenario did not retry");
+        throw sim.fail("something else is wrong");
+    }
+
+    /** The leader's periodic task checks a flag, and no clock. */
+    void leader_flag_outlives_a_pause(Sim sim) {
+        List<String> writers = new ArrayList<>();
+        sim.machine("storage").run(() -> Lines.serve(name -> Boolean.toString(writers.add(name))));
+        sim.runFor(ofMillis(100));
+        Machine first = leader(sim, "first", new AtomicBoolean(true));
+        AtomicBoolean secondLeads = new AtomicBoolean();
+        leader(sim, "second", secondLeads);
+        sim.runFor(ofMillis(450));
+        first.pause(ofSeconds(1));
+        sim.after(ofMillis(500), () -> secondLeads.set(true));
+        sim.runFor(ofMillis(1_300));
+        assertThat(writers).isSorted();
+    }
+
+    private static Machine leader(Sim sim, String name, AtomicBoolean leads) {
+        Runnable task = () -> {
+            try {
+                if (leads.get()) {
+                    Lines.call("storage", name); // cause: leader
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        Machine machine = sim.machine(name);
+        machine.run(() -> Executors.newScheduledThreadPool(1).scheduleWithFixedDelay(task, 0, 100, MILLISECONDS));
+        return machine;
+    }
+}
