@@ -14,11 +14,14 @@ import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -114,6 +119,15 @@ class JunitResultsTest {
                 .singleElement()
                 .asString()
                 .contains("FAILED", "None of the requested faults happened in 3 seeds", "SYNC_FAILURE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sends_the_real_time", "writes_the_real_time", "sleeps_for_a_real_random_time"})
+    void nondeterministic_machine_shows_the_source_line_of_the_first_difference(String test) {
+        assertThat(run(test))
+                .singleElement()
+                .asString()
+                .containsSubsequence("not deterministic", "First event that differs", "lambda$" + test, "Usual remedies");
     }
 
     private static String read(String file) throws IOException {
@@ -239,6 +253,32 @@ class JunitResultsTest {
                 }
             });
             sim.run(faults);
+        }
+
+        @SimTest(seeds = 1)
+        void sends_the_real_time(Sim sim) {
+            byte[] real = String.valueOf(System.nanoTime()).getBytes(StandardCharsets.UTF_8);
+            sim.server("server", Acceptor.class).readyOnPort(7000);
+            sim.client("client", () -> {
+                try (Socket server = new Socket("server", 7000)) {
+                    server.getOutputStream().write(real);
+                }
+            });
+            sim.run();
+        }
+
+        @SimTest(seeds = 1)
+        void writes_the_real_time(Sim sim) {
+            String real = String.valueOf(System.nanoTime());
+            sim.client("client", () -> Files.writeString(Path.of("time"), real));
+            sim.run();
+        }
+
+        @SimTest(seeds = 1)
+        void sleeps_for_a_real_random_time(Sim sim) {
+            long real = new Random().nextLong(1_000_000_000);
+            sim.client("client", () -> LockSupport.parkNanos(real));
+            sim.run();
         }
 
         @SimTest(seeds = 2)

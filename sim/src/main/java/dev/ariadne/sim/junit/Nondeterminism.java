@@ -5,6 +5,8 @@ import dev.ariadne.sim.harness.DivergenceFinder;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,10 +96,14 @@ final class Nondeterminism {
         List<String> lines = new ArrayList<>(List.of("First event that differs:"));
         lines.add("  one run:   " + text(records.first()));
         lines.add("  other run: " + text(records.second()));
-        if (text(records.first()).equals(text(records.second()))) {
+        boolean isOnlyData = text(records.first()).equals(text(records.second()));
+        if (isOnlyData) {
             lines.add("  The two events differ in their data.");
         }
         List<String> frames = frames(records);
+        if (frames.isEmpty() && hasMachines && isOnlyData) {
+            frames = differentData();
+        }
         if (frames.isEmpty()) {
             Divergence details = finder.inDetails(different.record());
             frames = details == null ? List.of() : frames(details);
@@ -105,6 +111,32 @@ final class Nondeterminism {
         }
         lines.addAll(frames);
         return lines;
+    }
+
+    /** Finds the first call whose data differs. A file operation is recorded when it completes, so its record has no stack of the program. */
+    private List<String> differentData() {
+        List<Activity> one = activities();
+        List<Activity> other = activities();
+        for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
+            Activity first = one.get(i);
+            Activity second = other.get(i);
+            if (first.time() != second.time() || first.kind() != second.kind()) {
+                break;
+            } else if (!first.description().equals(second.description())) {
+                List<String> lines = new ArrayList<>();
+                lines.add("  one run:   " + Abbreviation.middle(first.description(), WIDTH));
+                lines.add("  other run: " + Abbreviation.middle(second.description(), WIDTH));
+                first.origin().frames().forEach(frame -> lines.add("    at " + frame));
+                return lines;
+            }
+        }
+        return List.of();
+    }
+
+    private List<Activity> activities() {
+        Chronicle chronicle = new Chronicle();
+        repeat.apply(new Trace(chronicle));
+        return chronicle.activities();
     }
 
     private static String text(@Nullable Line line) {
