@@ -19,7 +19,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Whether some seed finds what is wrong with a program, finds it again, and none finds anything without the bug. */
+/** Checks that some seed finds each planted bug, that its replay is identical, and that the corrected program passes. */
 class PlantedBugsTest {
     private static final Pattern SEED = Pattern.compile("-Dsim.seed=(\\d+)");
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");
@@ -36,7 +36,7 @@ class PlantedBugsTest {
         "order_of_identity_hashes, order_of_a_linked_map, in order",
         "acknowledged_too_early, acknowledged_when_it_is_on_the_disk, acknowledged "
     })
-    void a_seed_finds_it_and_finds_it_again(String wrong, String right, String told) {
+    void some_seed_finds_the_bug_and_its_replay_is_identical(String wrong, String right, String told) {
         List<String> found = run(wrong, Map.of());
         assertThat(found).isNotEmpty();
         String first = found.get(0);
@@ -61,7 +61,7 @@ class PlantedBugsTest {
                 "exception_with_a_cause | one, thread main (1): java.lang.IllegalStateException: how?, caused by"
                         + " java.lang.IllegalArgumentException: no way"
             })
-    void what_stands_still_is_told_in_a_sentence_and_leaves_nothing_behind(String method, String told) {
+    void stall_is_explained_and_leaves_no_thread_behind(String method, String told) {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         assertThat(run(method, Map.of()).get(0)).contains(told);
         assertThat(Thread.getAllStackTraces().keySet())
@@ -69,7 +69,7 @@ class PlantedBugsTest {
                 .isSubsetOf(before);
     }
 
-    /** What the failed tests say. */
+    /** Returns the messages of the failed tests. */
     private static List<String> run(String method, Map<String, String> settings) {
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectMethod(PlantedBugs.class, method, Sim.class.getName()))

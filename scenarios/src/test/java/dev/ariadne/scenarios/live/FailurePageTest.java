@@ -74,7 +74,7 @@ class FailurePageTest {
     }
 
     @Test
-    void it_leads_from_the_violation_back_to_its_causes() throws Exception {
+    void page_leads_from_the_violation_back_to_its_causes() throws Exception {
         try (Browser browser = open(new Page("a test", "Nothing breaks.", run()))) {
             assertThat(text(browser, ".broken")).contains("said to be <broken>");
             assertThat(text(browser, "#what")).contains("BROKEN Test");
@@ -110,7 +110,7 @@ class FailurePageTest {
     }
 
     @Test
-    void it_fits_every_screen_light_and_dark() throws Exception {
+    void page_fits_every_width_in_light_and_dark_mode() throws Exception {
         try (Browser browser = open(new Page("a test", "", run()))) {
             for (int width : WIDTHS) {
                 for (boolean isDark : new boolean[] {false, true}) {
@@ -137,7 +137,7 @@ class FailurePageTest {
     }
 
     @Test
-    void it_takes_a_hundred_thousand_events() throws Exception {
+    void page_draws_a_hundred_thousand_events() throws Exception {
         Chronicle chronicle = new Chronicle();
         Trace trace = new Trace(chronicle);
         for (int i = 0; i < 50_000; i++) {

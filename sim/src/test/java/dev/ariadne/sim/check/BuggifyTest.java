@@ -35,7 +35,7 @@ class BuggifyTest {
     }
 
     @Test
-    void asking_at_another_point_changes_nothing_here() {
+    void points_have_independent_random_streams() {
         List<Boolean> alone = ask(new Buggify(7, 1, 0.5), "here", 1, 100);
         Buggify both = new Buggify(7, 1, 0.5);
         List<Boolean> beside = new ArrayList<>();
@@ -50,7 +50,7 @@ class BuggifyTest {
     }
 
     @Test
-    void a_new_incarnation_draws_anew() {
+    void new_incarnation_has_a_new_random_stream() {
         Buggify buggify = new Buggify(7, 1, 0.5);
         List<Boolean> second = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -60,7 +60,7 @@ class BuggifyTest {
     }
 
     @Test
-    void stopped_it_fires_only_in_what_has_begun_before() {
+    void stop_affects_only_jobs_that_begin_later() {
         Buggify buggify = new Buggify(7, 1, 1);
         buggify.stop(5);
         buggify.stop(9);
@@ -71,7 +71,7 @@ class BuggifyTest {
     }
 
     @Test
-    void off_it_never_fires_but_knows_who_asked() {
+    void off_never_fires_but_records_the_points() {
         Buggify off = Buggify.off();
         assertThat(ask(off, "here", 1, 1000)).doesNotContain(true);
         assertThat(off.fired()).isEqualTo(Map.of("here", 0L));

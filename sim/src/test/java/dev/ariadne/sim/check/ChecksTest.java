@@ -42,7 +42,7 @@ class ChecksTest {
     }
 
     @Test
-    void a_batch_counts_runs_and_lists_what_none_of_them_reached() {
+    void batch_counts_runs_and_lists_unreached_names() {
         Reached one = new Reached();
         one.add(Map.of("a", 5L, "b", 0L, "d", 0L));
         Reached two = new Reached();

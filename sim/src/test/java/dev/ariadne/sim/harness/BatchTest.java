@@ -54,14 +54,14 @@ class BatchTest {
     }
 
     @Test
-    void seeds_are_begun_in_the_order_given() {
+    void seeds_start_in_the_order_given() {
         List<Long> begun = Collections.synchronizedList(new ArrayList<>());
         run(sim -> begun.add(sim.seed()), 1, 9, 3, 5);
         assertThat(begun).startsWith(9L, 3L, 5L);
     }
 
     @Test
-    void what_was_reached_is_summed_over_runs() {
+    void reached_checks_are_summed_over_runs() {
         BatchReport report = run(
                 sim -> {
                     tick(sim);
@@ -141,7 +141,7 @@ class BatchTest {
     }
 
     @Test
-    void a_run_that_hangs_is_given_up() {
+    void hanging_run_fails_and_ends_the_batch() {
         CountDownLatch end = new CountDownLatch(1);
         BatchReport report = Batch.run(
                 sim -> {

@@ -28,7 +28,7 @@ class ParallelTrialsTest {
     }
 
     @Test
-    void what_may_be_asked_next_runs_beside_what_is_asked() {
+    void likely_next_plan_runs_concurrently_with_the_requested_one() {
         CountDownLatch both = new CountDownLatch(2);
         Predicate<Plan> meet = plan -> {
             both.countDown();
@@ -45,7 +45,7 @@ class ParallelTrialsTest {
     }
 
     @Test
-    void the_result_is_that_of_one_thread() {
+    void result_does_not_depend_on_the_number_of_threads() {
         Predicate<Plan> fails = plan ->
                 plan.faults().stream().filter(fault -> fault.at() % 13 == 5).count() >= 2;
         Plan alone = Shrinker.shrink(plan(60), fails, 1_000);

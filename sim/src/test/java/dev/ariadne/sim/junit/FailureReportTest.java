@@ -42,7 +42,7 @@ class FailureReportTest {
     }
 
     @Test
-    void grouped_assertions_are_told_apart_by_their_own_lines() {
+    void grouped_assertions_are_distinguished_by_their_own_lines() {
         assertThat(messages("has_two_bugs_in_assertAll", Map.of())).hasSize(2);
     }
 

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Which events belong to what led to a violation. */
+/** Checks which events belong to the slice of a violation. */
 class SliceTest {
     private static final long MILLI = 1_000_000;
 
-    /** Node 1 asks node 2 every ten milliseconds, which counts in memory; node 3 chats with itself. */
+    /** Node 1 queries an in-memory counter on node 2 every ten milliseconds. Node 3 sends unrelated messages to itself. */
     private static void count(Sim sim) {
         AtomicInteger answered = new AtomicInteger();
         sim.start(1, host -> {
@@ -58,7 +58,7 @@ class SliceTest {
     }
 
     @Test
-    void a_violation_leads_back_to_the_message_and_the_crash_and_past_what_has_nothing_to_do_with_it() {
+    void slice_has_the_message_and_the_crash_but_no_unrelated_events() {
         Chronicle chronicle = play(SliceTest::count);
         Event end = chronicle.violation().orElseThrow();
         Slice slice = Slice.of(chronicle.events(), end, 30);
@@ -91,7 +91,7 @@ class SliceTest {
     }
 
     @Test
-    void a_slice_has_room_for_so_many_events_and_keeps_the_nearest() {
+    void limited_slice_keeps_the_nearest_events() {
         Chronicle chronicle = play(SliceTest::count);
         Slice slice = Slice.of(chronicle.events(), chronicle.violation().orElseThrow(), 3);
         assertThat(slice.events()).hasSizeBetween(2, 3);
