@@ -52,7 +52,7 @@ enum BuildTool {
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w.,=#/:+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w.,=#/:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private static String maven() {

@@ -1,43 +1,65 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Sentences;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The value of {@code -Dsim.faults}, which selects faults of a seed by their numbers. It replays a shrunk failure without a plan file. */
+/**
+ * The value of {@code -Dsim.faults}, which replays a shrunk failure without a plan file. It lists faults of a seed by their numbers, and
+ * {@code 5@2} stands for fault 5 at the time of fault 2.
+ */
 final class FaultSelection {
     private static final String NONE = "none";
+    private static final Pattern ITEM = Pattern.compile("([1-9]\\d{0,8})(?:@([1-9]\\d{0,8}))?");
 
     private FaultSelection() {}
 
     /** Returns the value that selects the faults of {@code part} from {@code whole}. */
     static String of(Plan part, Plan whole) {
-        List<String> numbers = new ArrayList<>();
-        for (int i = 0; i < whole.faults().size() && numbers.size() < part.faults().size(); i++) {
-            if (whole.faults().get(i).equals(part.faults().get(numbers.size()))) {
-                numbers.add(Integer.toString(i + 1));
+        List<TimedFault> all = whole.faults();
+        List<String> items = new ArrayList<>();
+        int last = 0;
+        for (TimedFault timed : part.faults()) {
+            int offset = all.subList(last, all.size()).indexOf(timed);
+            if (offset >= 0) {
+                last += offset + 1;
+                items.add(Integer.toString(last));
+            } else {
+                int fault = all.stream().map(TimedFault::fault).toList().indexOf(timed.fault());
+                int time = all.stream().map(TimedFault::at).toList().indexOf(timed.at());
+                items.add((fault + 1) + "@" + (time + 1));
             }
         }
-        return numbers.isEmpty() ? NONE : String.join(",", numbers);
+        return items.isEmpty() ? NONE : String.join(",", items);
     }
 
     static Plan apply(String value, Plan whole) {
-        TreeSet<Integer> numbers = new TreeSet<>();
-        for (String part : value.equals(NONE) ? new String[0] : value.split(",", -1)) {
-            if (!part.strip().matches("[1-9]\\d{0,8}")) {
+        List<TimedFault> faults = new ArrayList<>();
+        for (String item : value.equals(NONE) ? new String[0] : value.split(",", -1)) {
+            Matcher numbers = ITEM.matcher(item.strip());
+            if (!numbers.matches()) {
                 throw new BadSettingException(
-                        "-Dsim.faults: '" + part + "' is not the number of a fault; write 2, or 2,5, or none");
+                        "-Dsim.faults: '" + item + "' is not the number of a fault; write 2, or 2,5, or 5@2, or none");
             }
-            numbers.add(Integer.parseInt(part.strip()));
+            TimedFault fault = get(whole, numbers.group(1));
+            long at = numbers.group(2) == null ? fault.at() : get(whole, numbers.group(2)).at();
+            faults.add(new TimedFault(at, fault.fault()));
         }
-        if (!numbers.isEmpty() && numbers.last() > whole.faults().size()) {
-            throw new BadSettingException("-Dsim.faults selects fault " + numbers.last() + ", but seed " + whole.seed()
-                    + " has " + Sentences.count(whole.faults().size(), "fault")
-                    + ". The test may have changed; remove -Dsim.faults to run the whole seed.");
+        faults.sort(Comparator.comparingLong(TimedFault::at));
+        return whole.withFaults(faults);
+    }
+
+    private static TimedFault get(Plan whole, String number) {
+        if (Integer.parseInt(number) > whole.faults().size()) {
+            throw new BadSettingException("-Dsim.faults selects fault " + number + ", but seed " + whole.seed() + " has "
+                    + Sentences.count(whole.faults().size(), "fault")
+                    + ". The code may have changed; remove -Dsim.faults to run the whole seed.");
         }
-        return whole.withFaults(
-                numbers.stream().map(number -> whole.faults().get(number - 1)).toList());
+        return whole.faults().get(Integer.parseInt(number) - 1);
     }
 }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 /** Removes faults from a failing run for as long as the run still fails in the same way. */
 final class FaultShrinker {
     private static final int TRIALS_MAX = 1_500;
+    private static final int ALONE_MAX = 4;
 
     private final SeedRunner runner;
     private final Duration limit;
@@ -43,9 +44,26 @@ final class FaultShrinker {
         // Knobs stay as they are, since a missing knob is only generated again.
         Plan start = new Plan(whole.scenario(), whole.seed(), new TreeMap<>(), begun, List.of());
         FaultShrinker shrinker = new FaultShrinker(runner, failed, limit);
-        Shrinker.shrink(
+        Plan rest = Shrinker.shrink(
                 start, plan -> plan.equals(start) || shrinker.fails(whole.withFaults(plan.faults())), Integer.MAX_VALUE);
-        return new Shrunk(shrinker.smallest, shrinker.isMinimal);
+        boolean isMinimal = shrinker.isMinimal;
+        shrinker.tryAlone(whole, rest.faults());
+        return new Shrunk(shrinker.smallest, isMinimal);
+    }
+
+    /**
+     * Tries each of the last faults alone, at the times of the first ones. Early faults are often needed only because they delay the clients
+     * until the fault that matters.
+     */
+    private void tryAlone(Plan whole, List<TimedFault> faults) {
+        for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
+            for (int first = 0; first < Math.min(last, ALONE_MAX); first++) {
+                TimedFault moved = new TimedFault(faults.get(first).at(), faults.get(last).fault());
+                if (fails(whole.withFaults(List.of(moved)))) {
+                    return;
+                }
+            }
+        }
     }
 
     /** Returns the faults that began before the failure. */

@@ -27,6 +27,7 @@ final class Frames {
             "org.apache.maven.surefire.",
             "org.gradle.",
             "java.lang.reflect.",
+            "jdk.internal.misc.Unsafe",
             "jdk.internal.reflect.");
 
     private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
@@ -42,7 +43,9 @@ final class Frames {
     }
 
     private static boolean isOfTool(StackTraceElement frame) {
-        return isOfAriadne(frame) || TOOLS.stream().anyMatch(frame.getClassName()::startsWith);
+        return isOfAriadne(frame)
+                || (frame.getClassName() + "." + frame.getMethodName()).equals("java.lang.Thread.getStackTrace")
+                || TOOLS.stream().anyMatch(frame.getClassName()::startsWith);
     }
 
     static boolean isOfUser(StackTraceElement frame) {

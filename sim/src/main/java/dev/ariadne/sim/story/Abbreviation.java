@@ -14,7 +14,7 @@ public final class Abbreviation {
     private static final int ELEMENTS_LAST = 2;
 
     /** A collection up to this length is shown whole, however many elements it has. */
-    private static final int COLLECTION_LENGTH_MAX = 80;
+    private static final int COLLECTION_LENGTH_MAX = 120;
 
     private static final int LINE_LENGTH_MAX = 600;
     private static final int LINES_MAX = 16;

@@ -21,8 +21,7 @@ final class ProgramTimeline {
     private static final ImmutableSet<String> SHOWN =
             ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss");
 
-    private static final ImmutableSet<String> EFFECTS = ImmutableSet.of("crash", "pause", "resume", "power-loss");
-    private static final int FAULTS_MAX = 6;
+    private static final int FAULTS_MAX = 8;
     private static final int LAST_ACTIVITIES = 8;
     private static final int TEXT_MAX = 300;
 
@@ -47,7 +46,8 @@ final class ProgramTimeline {
         List<Entry> entries = new ArrayList<>();
         TreeSet<Integer> keys = new TreeSet<>();
         keyActivities(causes).forEach(activity -> keys.add(-activity.number()));
-        Timeline.limit(chronicle.activities(), activity -> keys.contains(-activity.number()))
+        Timeline.limit(chronicle.activities(), activity -> keys.contains(-activity.number())).stream()
+                .filter(activity -> keys.contains(-activity.number()) || !isNormalExit(activity))
                 .forEach(activity -> entries.add(entry(activity)));
         List<Event> events = chronicle.events().stream().filter(this::isShown).toList();
         keyEvents(events).forEach(event -> keys.add(event.number()));
@@ -74,6 +74,11 @@ final class ProgramTimeline {
         return entry.key() < 0 ? 1 : List.of("halt", "fail").contains(entry.kind()) ? 2 : 0;
     }
 
+    /** The lane's state already shows such an exit. */
+    private static boolean isNormalExit(Activity activity) {
+        return activity.kind() == Activity.Kind.EXIT && activity.target().equals("0");
+    }
+
     private boolean isShown(Event event) {
         return SHOWN.contains(event.kind())
                 || event.subject() == 0
@@ -89,15 +94,14 @@ final class ProgramTimeline {
         }
         return causes.isEmpty() || causes.get(0).activities().isEmpty()
                 ? last(all, LAST_ACTIVITIES)
-                : last(causes.get(0).activities(), Timeline.STEPS_MAX - 2 * FAULTS_MAX);
+                : last(causes.get(0).activities(), Timeline.STEPS_MAX - FAULTS_MAX - 1);
     }
 
-    /** Returns the last faults, what they did to processes, and the violation. */
+    /** Returns the last faults and the violation. */
     private List<Event> keyEvents(List<Event> events) {
         List<Event> key = new ArrayList<>();
         chronicle.violation().ifPresent(end -> {
             key.addAll(last(events.stream().filter(e -> e.kind().equals("nemesis")).toList(), FAULTS_MAX));
-            key.addAll(last(events.stream().filter(e -> EFFECTS.contains(e.kind())).toList(), FAULTS_MAX));
             key.add(end);
         });
         return key;
@@ -130,7 +134,7 @@ final class ProgramTimeline {
             case RECEIVE -> "arrive";
             case WRITE, TRUNCATE, RENAME, DELETE, CREATE -> "write";
             case SYNC -> "sync";
-            case LOST_DATA, LOST_NAME, LOST_BUFFER -> "lost";
+            case LOST_DATA, LEFT_EMPTY, LOST_NAME, LOST_BUFFER -> "lost";
             case TIMEOUT -> "timeout";
             default -> kind.category().name().toLowerCase(Locale.ROOT);
         };

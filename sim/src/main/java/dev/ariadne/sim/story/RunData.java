@@ -115,15 +115,15 @@ final class RunData {
                 Matcher lasts = LASTS.matcher(event.text());
                 long end = event.time() + (lasts.find() ? Long.parseLong(lasts.group(1)) : 0);
                 end = event.time() <= healed ? Math.min(end, healed) : end;
-                spans.add(List.of(event.time(), Math.max(event.time(), end), lanesOf(event.text()), index(event.number())));
+                spans.add(List.of(event.time(), Math.max(event.time(), end), lanesOf(event), index(event.number())));
             }
         }
         return spans;
     }
 
-    private List<Integer> lanesOf(String fault) {
+    private List<Integer> lanesOf(Event fault) {
         TreeSet<Integer> affected = new TreeSet<>();
-        Matcher nodes = NODES.matcher(fault);
+        Matcher nodes = NODES.matcher(fault.text());
         while (nodes.find()) {
             Matcher number = NUMBER.matcher(nodes.group(1));
             while (number.find()) {
@@ -132,6 +132,11 @@ final class RunData {
                     affected.add(lane);
                 }
             }
+        }
+        if (hasPrograms && fault.text().startsWith("power-loss")) { // it spares the clients
+            timeline.entries().stream()
+                    .filter(entry -> entry.kind().equals("crash") && entry.time() == fault.time())
+                    .forEach(entry -> affected.add(lanes.get(entry.subject())));
         }
         return List.copyOf(affected);
     }

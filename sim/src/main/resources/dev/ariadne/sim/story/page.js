@@ -128,7 +128,7 @@ class Scale {
     const times = run.slice.map(i => run.t[i]);
     this.even = even && times.length > 1;
     this.times = this.even ? [Math.min(0, times[0]), ...times, run.end + 1] : [0, run.end + 1];
-    this.places = this.even ? this.times.map((_, i) => i === 0 ? -0.5 : i) : [0, (run.end + 1) / 1e6];
+    this.places = this.even ? this.times.map((_, i) => i === 0 ? -0.5 : i > times.length && run.end <= times[i - 2] ? i - 0.99 : i) : [0, (run.end + 1) / 1e6];
     this.from = this.places[0];
     this.to = this.places[this.places.length - 1];
   }
@@ -200,10 +200,10 @@ class Labels {
     if (shown[1]) pen.fillText(shown[1], left + pen.measureText(shown[0] + '  ').width, y + 4);
     return left + width;
   }
-  /** Adds a text next to a point: on the right if it fits there, and otherwise on the side with more room. */
+  /** Adds a text next to a point: on the right if enough of it fits there, and otherwise on the side with more room. */
   addBeside(texts, x, y, gap, style) {
     const right = this.room(x + gap, y, 1), left = this.room(x - gap, y, -1);
-    const direction = right >= Math.min(left, this.measure(texts, style)) ? 1 : -1;
+    const direction = right >= Math.min(left, 170, this.measure(texts, style)) ? 1 : -1;
     this.add(texts, x + direction * gap, y, {...style, most: 560}, direction);
   }
   /** Adds a text at the first free place of an interval. */
@@ -259,7 +259,12 @@ class Chart {
   }
   place(i) {
     const at = this.run.sliceAt.get(i);
-    return this.scale.even && at !== undefined ? at + 1 : this.scale.place(this.run.t[i]);
+    if (this.scale.even && at !== undefined) return at + 1;
+    const run = this.run;
+    let place = this.scale.place(run.t[i]);
+    // Several numbered events can share an instant. Another event of that instant goes with the last one before it.
+    while (this.scale.even && run.slice[place - 1] > i && run.t[run.slice[place - 2]] === run.t[i]) place--;
+    return place;
   }
   x(place) { return (place - this.view[0]) / (this.view[1] - this.view[0]) * this.width; }
   zoom(factor, x = this.width / 2) {
@@ -396,7 +401,7 @@ class Chart {
   /** Adds texts in order of importance. A text is shortened or omitted where it would cover an earlier one. */
   drawLabels(colour) {
     const run = this.run, labels = this.labels;
-    const texts = i => [run.text(i), run.line(i)];
+    const texts = i => [run.text(i).replace(/^FAULT /, ''), run.line(i)];
     for (const lane of run.lanes) labels.add([lane.name], 4, lane.y - 10, {colour: colour.ink, isBold: true});
     for (const i of run.slice) {
       const x = this.x(this.place(i)), ink = i === run.violation ? colour.bad : colour.ink;

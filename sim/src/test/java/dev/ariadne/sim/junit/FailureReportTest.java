@@ -75,6 +75,14 @@ class FailureReportTest {
     }
 
     @Test
+    void fault_is_moved_earlier_if_the_others_only_prolong_the_run() {
+        String shown = messages("ends_unless_it_is_paused", Map.of()).get(0);
+        assertThat(shown).contains("Minimal faults (1 of 2):\n   0.100 s  crash", "-Dsim.faults=2@1");
+        assertThat(messages("ends_unless_it_is_paused", Map.of("sim.seed", "1", "sim.faults", "2@1")))
+                .containsExactly(shown.replace("Minimal faults (1 of 2):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+    }
+
+    @Test
     void bad_selection_of_faults_is_reported_in_one_line() {
         String test = "fails_elsewhere_with_fewer_crashes";
         assertThat(messages(test, Map.of("sim.seed", "1", "sim.faults", "6")).get(0))
@@ -171,6 +179,20 @@ class FailureReportTest {
             int starts = sim.supervisor().process(1).incarnations();
             assertThat(starts).as("too many starts").isLessThan(3);
             assertThat(starts).as("too few starts").isGreaterThan(9);
+        }
+
+        @SimTest(seeds = 1)
+        void ends_unless_it_is_paused(Sim sim) {
+            AtomicInteger finished = new AtomicInteger();
+            sim.start(1, host -> {
+                host.after(200_000_000, finished::incrementAndGet);
+                return (from, message) -> {};
+            });
+            sim.faults(List.of(
+                    new TimedFault(100_000_000, new Fault.Pause(1, 900_000_000)),
+                    new TimedFault(500_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000))));
+            sim.runUntil(() -> finished.get() > 0, Duration.ofSeconds(5));
+            assertThat(sim.supervisor().process(1).incarnations()).isEqualTo(1);
         }
 
         @SimTest(seeds = 1)
