@@ -36,7 +36,7 @@
     </testResources>
     <plugins>
       <plugin>
-        <!-- Compiles what is written in Clojure, after javac, whose classes it refers to. One JVM and one order make the same classes each time. -->
+        <!-- Compiles the Clojure sources after the Java classes that they use. One JVM and a fixed order keep the build reproducible. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
@@ -54,7 +54,7 @@
                   <srcfiles dir="src/main"/>
                 </uptodate>
                 <sequential unless:set="compiled" xmlns:unless="ant:unless">
-                  <!-- Classes that are younger than their source are loaded instead of compiled. -->
+                  <!-- Clojure would load classes that are newer than their source instead of compiling them again. -->
                   <delete>
                     <fileset dir="${classes}/dev/ariadne/checker" includes="elle/,knossos/" excludes="knossos/Knossos*,**/package-info.class"/>
                   </delete>

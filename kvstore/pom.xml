@@ -68,7 +68,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- so that tests that would race the clock of a busy computer run on a simulated machine -->
+      <!-- Tests of timeouts run on simulated machines, where they do not race the real clock. -->
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim</artifactId>
       <version>${project.version}</version>
@@ -78,7 +78,7 @@
 
   <profiles>
     <profile>
-      <!-- Without tests, as when the launcher builds, there is no such jar to ask for. -->
+      <!-- The test jar does not exist when tests are skipped, as in the launcher's build. -->
       <id>contracts</id>
       <activation>
         <property>

@@ -23,7 +23,7 @@
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- what the benchmarks measure ours against -->
+    <!-- The baseline for the benchmarks. -->
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -51,7 +51,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- the contracts of the ports, for those who implement them -->
+      <!-- Publishes contract tests such as DiskContract. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -67,7 +67,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -P mutation -pl raft test: breaks the core in every small way, and tells which breaks its tests do not see -->
+    <!-- `mvn -P mutation -pl raft test` runs mutation tests of the Raft core. -->
     <profile>
       <id>mutation</id>
       <build>
@@ -103,11 +103,11 @@
                 <param>dev.ariadne.raft.membership.*Test</param>
                 <param>dev.ariadne.raft.conformance.EtcdConformanceTest</param>
               </targetTests>
-              <!-- a check that is always on needs no test of its own -->
+              <!-- Assertions that are always on need no tests of their own. -->
               <avoidCallsTo>
                 <avoidCallsTo>com.google.common.base</avoidCallsTo>
               </avoidCallsTo>
-              <!-- the processes that run the mutants do not get what surefire gives to tests -->
+              <!-- The JVMs that run the mutants do not inherit the Surefire configuration. -->
               <parseSurefireConfig>false</parseSurefireConfig>
               <jvmArgs>
                 <value>-Xmx512m</value>
@@ -117,7 +117,7 @@
                 <value>-Djqwik.reporting.onlyfailures=true</value>
               </jvmArgs>
               <threads>2</threads>
-              <!-- a busy machine must not pass for a mutant that runs for ever -->
+              <!-- A busy computer must not be mistaken for a mutant that loops forever. -->
               <timeoutConstant>15000</timeoutConstant>
               <timestampedReports>false</timestampedReports>
               <outputFormats>
@@ -139,7 +139,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- runs the benchmarks instead of the tests, with JMH's arguments in -Dbench, see docs/raft.md -->
+    <!-- Runs the benchmarks instead of the tests. Pass JMH's arguments in -Dbench; see docs/raft.md. -->
     <profile>
       <id>bench</id>
       <properties>

@@ -33,7 +33,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- for the package junit alone; whoever has tests with JUnit has it -->
+      <!-- Only the package junit needs this. Users of that package already depend on JUnit. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
@@ -47,7 +47,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- what programs on machines log with -->
+      <!-- Logging libraries for the programs that tests run on machines. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

@@ -44,12 +44,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Internal packages of java.base cannot be used with a release; source and target say the same but for that. -->
+          <!-- The release option forbids internal packages of java.base, so this module uses source and target instead. -->
           <release combine.self="override"/>
           <compilerArgs combine.children="append">
             <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
             <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
-            <!-- Texts are joined without a call site, whose first link would run code that is intercepted. -->
+            <!-- Concatenate strings without invokedynamic, because linking the call site would run intercepted code. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>

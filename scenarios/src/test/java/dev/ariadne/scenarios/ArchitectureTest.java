@@ -172,6 +172,8 @@ class ArchitectureTest {
     static final ArchRule one_package_needs_junit = noClasses()
             .that()
             .resideOutsideOfPackage("dev.ariadne.sim.junit..")
+            .and()
+            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.run\\.TourRunner.*")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.junit..", "org.opentest4j..");

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  " + Launcher.VARIABLE + " tour",
             "  " + Launcher.VARIABLE + " fuzz swarm --seeds 2000",
             "  " + Launcher.VARIABLE + " replay swarm --seed 17 --trace trace.txt",
             "  " + Launcher.VARIABLE + " bugs",
@@ -36,6 +37,7 @@ public final class Main implements Runnable {
 
     /** The name of each command is derived from its class name. */
     private static final List<Class<?>> COMMANDS = List.of(
+            TourCommand.class,
             FuzzCommand.class,
             MergeCommand.class,
             CampaignCommand.class,

@@ -29,7 +29,8 @@ final class RunPage {
         this.report = report;
         Violation violation = report.violation();
         String oracle = violation == null ? "nothing found" : violation.oracle();
-        page = new Page(oracle + ": " + name(report.plan()), violation == null ? "" : Promises.of(oracle), chronicle);
+        String result = violation == null ? oracle : oracle + " violated";
+        page = new Page(result + ": " + name(report.plan()), violation == null ? "" : Promises.of(oracle), chronicle);
         if (oracle.equals("Linearizability")) {
             addHistory();
         }

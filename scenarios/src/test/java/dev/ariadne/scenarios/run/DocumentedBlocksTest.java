@@ -78,7 +78,7 @@ class DocumentedBlocksTest {
                     install.md | git clone | .ci/template
                     install.md | <dependency> | MainTest
                     install.md | cp -r | .ci/template
-                    install.md | gradle test | by hand
+                    install.md | gradle test | .ci/template
                     install.md | mvn package | .ci/archive
                     install.md | tar xzf | .ci/archive
                     junit.md | @OnMachine | not run

@@ -30,6 +30,9 @@ class LauncherTest {
             Files.createDirectories(home.resolve(module).resolve("src/main"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), "");
         }
+        Files.createDirectories(home.resolve("template/src"));
+        Files.writeString(home.resolve("template/pom.xml"), "");
+        Files.writeString(home.resolve("template/build.gradle.kts"), "");
         Files.writeString(Files.createDirectory(temporary.resolve("repository")).resolve("some.jar"), "a library");
         script("java", "echo \"$@\"; echo \"$LC_ALL\"");
         script(
