@@ -63,7 +63,6 @@ final class TourCommand implements Callable<Integer> {
         if (status != TourRunner.PASSED && status != TourRunner.FAILED) {
             throw new UsageException("the test in " + directory + " could not run; see the message above");
         }
-        out.println();
         out.println("Next:");
         if (status == TourRunner.FAILED) {
             out.println("  - Open the page in a browser, or repeat the failure with the replay command.");

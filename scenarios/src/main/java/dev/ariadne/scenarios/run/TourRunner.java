@@ -42,6 +42,7 @@ final class TourRunner {
         for (Throwable failure : failures) {
             String message = failure.getMessage();
             System.out.println((message == null ? Throwables.getStackTraceAsString(failure) : message).strip());
+            System.out.println();
         }
         return failures.isEmpty()
                 ? PASSED

@@ -27,7 +27,7 @@ class TourTest {
         List<String> source = new ArrayList<>(Files.readAllLines(server));
         int write = 1 + source.indexOf(find("(?m)^( +notes\\.write\\(.*)", String.join("\n", source)));
         assertThat(report).contains("notes.txt", "never synced", "NoteServer.java:" + write, "Fix the bug");
-        assertThat(report.lines()).hasSizeLessThan(50);
+        assertThat(report.lines()).hasSizeLessThan(60);
         assertThat(Path.of("..").resolve(find("Page: +(\\S+)", report)))
                 .content()
                 .contains("notes.txt");
