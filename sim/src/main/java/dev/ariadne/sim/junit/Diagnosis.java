@@ -85,7 +85,7 @@ final class Diagnosis {
             report.faults(heading(faults.size(), plan(whole).faults().size(), shrunk), faults, traced.chronicle());
         }
         if (failsAgain) {
-            report.cause(traced.chronicle());
+            report.cause(traced);
         }
         if (!traced.result().isSameRun(shrunk.run())) {
             String effect = failsAgain ? "failed again, but with other events" : "did not fail in the same way";

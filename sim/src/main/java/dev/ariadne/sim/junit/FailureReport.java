@@ -7,7 +7,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Causes;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.Sentences;
@@ -69,8 +68,9 @@ final class FailureReport {
     }
 
     /** Adds the likely cause, or the last events if no cause is known. */
-    FailureReport cause(Chronicle chronicle) {
-        List<Cause> causes = Causes.of(chronicle);
+    FailureReport cause(TracedRun run) {
+        Chronicle chronicle = run.chronicle();
+        List<Cause> causes = run.causes();
         if (!causes.isEmpty()) {
             section("Likely cause:", causes.get(0).lines().stream());
             causes.stream().skip(1).forEach(other -> sections.add("Also possible: " + other.summary()));

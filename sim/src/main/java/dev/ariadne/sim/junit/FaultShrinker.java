@@ -48,6 +48,9 @@ final class FaultShrinker {
                 start, plan -> plan.equals(start) || shrinker.fails(whole.withFaults(plan.faults())), Integer.MAX_VALUE);
         boolean isMinimal = shrinker.isMinimal;
         shrinker.tryAlone(whole, rest.faults());
+        if (shrinker.smallest.equals(failed) && begun.size() > 1) {
+            shrinker.fails(whole.withFaults(begun)); // as a plan, the run tells the analysis of causes that its faults matter
+        }
         return new Shrunk(shrinker.smallest, isMinimal);
     }
 

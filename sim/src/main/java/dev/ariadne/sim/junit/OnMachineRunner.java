@@ -102,7 +102,7 @@ final class OnMachineRunner {
         }
         FailureReport report = new FailureReport(failure);
         if (traced.result().isSameRun(result)) {
-            report.cause(traced.chronicle());
+            report.cause(traced);
         } else {
             report.section(new Nondeterminism(again, true)
                     .explain("The run is not deterministic: the files below are from a replay that differs.", 1));

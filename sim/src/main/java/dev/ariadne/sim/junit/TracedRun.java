@@ -5,6 +5,8 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Causes;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.world.Chronicle;
@@ -22,7 +24,7 @@ import java.util.function.Function;
  * @param stem the name with which its files begin
  * @param logs the names of the log files
  */
-record TracedRun(RunResult result, Chronicle chronicle, OutputFolder folder, String stem, List<String> logs) {
+record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, OutputFolder folder, String stem, List<String> logs) {
 
     /** Performs a run with a trace, and writes its files. */
     static TracedRun of(OutputFolder folder, String stem, Function<Trace, RunResult> run) {
@@ -39,8 +41,11 @@ record TracedRun(RunResult result, Chronicle chronicle, OutputFolder folder, Str
             folder.write(name, text);
             logs.add(name);
         });
-        TracedRun traced = new TracedRun(result, chronicle, folder, stem, logs);
         Sim sim = result.sim();
+        // The faults of a given plan were selected, usually by shrinking. A report and its replay therefore rank the causes alike.
+        List<Cause> causes =
+                sim == null || result.failure() == null ? List.of() : Causes.of(chronicle, result.given() != null);
+        TracedRun traced = new TracedRun(result, chronicle, causes, folder, stem, logs);
         if (sim != null) {
             folder.write(stem + ".plan", PlanText.write(sim.plan()));
             sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
@@ -55,6 +60,7 @@ record TracedRun(RunResult result, Chronicle chronicle, OutputFolder folder, Str
                 failure == null ? "The run passed" : FailureKind.headline(failure),
                 folder.test() + ", seed " + sim.seed() + settings(sim).map(text -> ", " + text).orElse(""),
                 chronicle);
+        page.withCauses(causes);
         page.withWarnings(sim.warnings());
         return page.html();
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders a run as a self-contained HTML file. The page has the failure and its likely cause at the top, and a lane for each process or
@@ -26,6 +27,7 @@ public final class Page {
     private final List<String> titles = new ArrayList<>();
     private String history = "";
     private List<String> warnings = List.of();
+    private @Nullable List<Cause> knownCauses;
 
     /**
      * Creates the page of one run.
@@ -57,6 +59,11 @@ public final class Page {
         warnings = Warnings.ofRun(all);
     }
 
+    /** Shows these causes instead of those that {@link Causes#of(Chronicle)} finds. */
+    public void withCauses(List<Cause> found) {
+        knownCauses = List.copyOf(found);
+    }
+
     /** Returns the contents of the file. */
     public String html() {
         Chronicle run = runs.get(0);
@@ -67,7 +74,10 @@ public final class Page {
         out.append(resource("page.css")).append("</style>\n</head>\n<body>\n<header>\n");
         out.append("<h1>").append(escape(title)).append("</h1>\n");
         out.append(promise.isEmpty() ? "" : paragraph("soft", promise));
-        List<Cause> causes = run.violation().isPresent() ? Causes.of(run) : List.of();
+        List<Cause> causes = knownCauses;
+        if (causes == null) {
+            causes = run.violation().isPresent() ? Causes.of(run) : List.of();
+        }
         out.append(causes(causes));
         run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
         warnings.forEach(warning -> out.append(paragraph("warning", warning)));

@@ -128,7 +128,7 @@ class Scale {
     const times = run.slice.map(i => run.t[i]);
     this.even = even && times.length > 1;
     this.times = this.even ? [Math.min(0, times[0]), ...times, run.end + 1] : [0, run.end + 1];
-    this.places = this.even ? this.times.map((_, i) => i === 0 ? -0.5 : i > times.length && run.end <= times[i - 2] ? i - 0.99 : i) : [0, (run.end + 1) / 1e6];
+    this.places = this.even ? this.times.map((_, i) => i === 0 ? -0.5 : i > times.length && run.end <= times[i - 2] ? i - 0.92 : i) : [0, (run.end + 1) / 1e6];
     this.from = this.places[0];
     this.to = this.places[this.places.length - 1];
   }
@@ -203,7 +203,7 @@ class Labels {
   /** Adds a text next to a point: on the right if enough of it fits there, and otherwise on the side with more room. */
   addBeside(texts, x, y, gap, style) {
     const right = this.room(x + gap, y, 1), left = this.room(x - gap, y, -1);
-    const direction = right >= Math.min(left, 170, this.measure(texts, style)) ? 1 : -1;
+    const direction = right >= Math.min(left, 240, this.measure(texts, style)) ? 1 : -1;
     this.add(texts, x + direction * gap, y, {...style, most: 560}, direction);
   }
   /** Adds a text at the first free place of an interval. */
