@@ -51,7 +51,9 @@ final class BatchResults implements Batch.Listener {
 
     @Override
     public void at(int ended, int failed) {
-        progress.at(ended, failed);
+        if (keepsGoing || groups.isEmpty()) { // otherwise the batch is about to stop
+            progress.at(ended, failed);
+        }
     }
 
     @Override

@@ -61,7 +61,7 @@ final class FailureReport {
         int omitted = Math.max(0, faults.size() - FAULTS_SHOWN);
         Stream<String> shown = faults.stream()
                 .skip(omitted)
-                .map(fault -> timed(fault.at(), FaultDescription.of(fault.fault(), chronicle::nameOf)));
+                .map(fault -> timed(fault.at(), FaultDescription.of(fault, chronicle)));
         Stream<String> earlier = Stream.of("... " + Sentences.count(omitted, "earlier fault"));
         section(heading, omitted == 0 ? shown : Stream.concat(earlier, shown));
         return this;

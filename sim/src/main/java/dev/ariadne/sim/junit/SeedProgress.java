@@ -25,13 +25,13 @@ final class SeedProgress implements Batch.Listener {
         }
         printed = now;
         double seconds = (now - begun) / 1e9;
-        System.out.printf(
+        System.out.println(String.format(
                 Locale.ROOT,
-                "%s: %,d of %,d seeds, %d failed%s%n",
+                "%s: %,d of %,d seeds, %d failed%s",
                 test,
                 ended,
                 seeds,
                 failed,
-                ended == 0 || failed > 0 ? "" : String.format(Locale.ROOT, ", %.0f s left", seconds / ended * (seeds - ended)));
+                ended == 0 ? "" : String.format(Locale.ROOT, ", %.0f s left", seconds / ended * (seeds - ended))));
     }
 }

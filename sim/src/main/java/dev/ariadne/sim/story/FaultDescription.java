@@ -5,13 +5,16 @@ import static dev.ariadne.sim.story.Sentences.duration;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.network.LinkQuality;
+import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +40,27 @@ public final class FaultDescription {
         return text == null ? Sentences.fault(PlanText.write(fault)) : text;
     }
 
+    /** Describes a fault of a traced run. A power loss on all nodes names the machines that it hit, since it spares the clients. */
+    public static String of(TimedFault timed, Chronicle chronicle) {
+        if (timed.fault() instanceof Fault.PowerLoss loss) {
+            List<String> hit = chronicle.events().stream()
+                    .filter(event -> event.time() == timed.at() && MachineLogs.isMachine(chronicle, event.subject()))
+                    .filter(event -> event.kind().equals("crash") || event.kind().equals("power-loss"))
+                    .map(event -> chronicle.nameOf(event.subject()))
+                    .distinct()
+                    .toList();
+            if (!hit.isEmpty()) {
+                return "power loss on " + String.join(" and ", hit) + restart(loss.downNanos());
+            }
+        }
+        return of(timed.fault(), chronicle::nameOf);
+    }
+
     /** Describes the fault of a {@code nemesis} event, whose text is a line of a plan. */
-    static String of(Event event, LongFunction<String> names) {
+    static String of(Event event, Function<Fault, String> describe) {
         String plan = "ariadne-plan 1\nscenario any\nseed 0\nfault 0 " + event.text() + "\nend\n";
         try {
-            return of(PlanText.read(plan).faults().get(0).fault(), names);
+            return describe.apply(PlanText.read(plan).faults().get(0).fault());
         } catch (PlanFormatException e) {
             return Sentences.fault(event.text()); // anyone can record such an event
         }

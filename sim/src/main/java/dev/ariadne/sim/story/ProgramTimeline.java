@@ -1,6 +1,7 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Timeline.Entry;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -53,9 +54,11 @@ final class ProgramTimeline {
         keyEvents(events).forEach(event -> keys.add(event.number()));
         for (Event event : Timeline.limit(events, Chronicle::isChange)) {
             entries.add(
-                    event.kind().equals("violation")
-                            ? new Entry(event.number(), 0, event.time(), event.kind(), 0, 0, title, "")
-                            : Entry.of(event, sentences));
+                    switch (event.kind()) {
+                        case "violation" -> global(event, title);
+                        case "nemesis" -> global(event, "FAULT " + describeFault(event));
+                        default -> Entry.of(event, sentences);
+                    });
         }
         entries.sort(Comparator.comparingLong(Entry::time).thenComparingInt(ProgramTimeline::rank));
         Map<Integer, List<Integer>> steps = new LinkedHashMap<>();
@@ -64,6 +67,14 @@ final class ProgramTimeline {
                 .forEach(entry ->
                         steps.put(entry.key(), keys.contains(entry.cause()) ? List.of(entry.cause()) : List.of()));
         return new Timeline(entries, steps);
+    }
+
+    private static Entry global(Event event, String text) {
+        return new Entry(event.number(), 0, event.time(), event.kind(), 0, 0, text, "");
+    }
+
+    private String describeFault(Event event) {
+        return FaultDescription.of(event, fault -> FaultDescription.of(new TimedFault(event.time(), fault), chronicle));
     }
 
     /** Orders the entries of one instant: faults and their effects, then activities, then the end of the process and of the run. */

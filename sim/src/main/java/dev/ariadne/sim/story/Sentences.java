@@ -46,7 +46,7 @@ public final class Sentences {
     public String what(Event event) {
         String text = brief(event.text());
         return switch (event.kind()) {
-            case "nemesis" -> "FAULT " + FaultDescription.of(event, names);
+            case "nemesis" -> "FAULT " + FaultDescription.of(event, fault -> FaultDescription.of(fault, names));
             case "arrive" -> text;
             case "send" -> "sent: " + text;
             case "cut" -> "cut off: " + text;
