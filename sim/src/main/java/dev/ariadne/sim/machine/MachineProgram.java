@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.disk.DiskRules;
 import dev.ariadne.sim.file.SimFiles;
 import dev.ariadne.sim.process.Booted;
@@ -29,6 +30,7 @@ final class MachineProgram implements Program {
 
     @Override
     public Booted boot(Host host) throws IOException {
+        Agent.checkAllClassesRewritten();
         ThreadedHost threaded = (ThreadedHost) host;
         if (clockOrigin == Long.MIN_VALUE) {
             clockOrigin = host.now() - threaded.worldNow();

@@ -9,13 +9,10 @@ import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of one run, and what they share. */
@@ -23,9 +20,6 @@ public final class Machines {
     static {
         Agent.install(); // before any class is loaded that knows the hooks
     }
-
-    /** The programs of a class loader are those of all runs, since their classes are worth keeping. */
-    private static final Map<ClassLoader, Map<Boolean, ProgramSource>> SOURCES = new WeakHashMap<>();
 
     private final World world;
     private final Supervisor supervisor;
@@ -87,6 +81,7 @@ public final class Machines {
      * @throws DeadlockError if what it ran on a machine waits for ever
      */
     public void testIsOver() {
+        Agent.checkAllClassesRewritten();
         for (MachineProgram program : programs.values()) {
             MachineProcess last = program.last();
             if (last != null) {
@@ -107,10 +102,7 @@ public final class Machines {
     }
 
     static ProgramSource source(ClassLoader loader, boolean interleavesFields) {
-        synchronized (SOURCES) {
-            return SOURCES.computeIfAbsent(loader, any -> new HashMap<>())
-                    .computeIfAbsent(interleavesFields, any -> new ProgramSource(loader, interleavesFields));
-        }
+        return ProgramSource.of(loader, interleavesFields);
     }
 
     /** Returns the warnings of this run, each once, in the order in which they first occurred. */

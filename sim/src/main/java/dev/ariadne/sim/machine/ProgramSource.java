@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.InterfaceState;
 import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.RewrittenClass;
 import dev.ariadne.sim.agent.SharedClasses;
+import dev.ariadne.sim.hook.ProgramLoaders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,10 +37,23 @@ final class ProgramSource {
     private final ProgramSource forTests;
 
     /**
+     * Returns the program that a loader finds. All runs share it, and it is collected together with the loader.
+     *
      * @param parent finds the class files and resources
      * @param interleavesFields whether every field access is a scheduling point
      */
-    ProgramSource(ClassLoader parent, boolean interleavesFields) {
+    static synchronized ProgramSource of(ClassLoader parent, boolean interleavesFields) {
+        Map<Object, Object> attachments = ProgramLoaders.attachments(parent);
+        String key = ProgramSource.class.getName() + (interleavesFields ? ".interleaved" : "");
+        ProgramSource source = (ProgramSource) attachments.get(key);
+        if (source == null) {
+            source = new ProgramSource(parent, interleavesFields);
+            attachments.put(key, source);
+        }
+        return source;
+    }
+
+    private ProgramSource(ClassLoader parent, boolean interleavesFields) {
         this.parent = parent;
         files = new ConcurrentHashMap<>();
         locations = new ConcurrentHashMap<>();

@@ -24,9 +24,6 @@ abstract class ProcessGuest extends Guest {
         this.threads = threads;
     }
 
-    /** Returns whether the process has ended, so that this thread is only unwinding its stack. */
-    abstract boolean isKilled();
-
     /** Unwinds this thread by throwing an error if its process has ended. */
     abstract void checkAlive();
 

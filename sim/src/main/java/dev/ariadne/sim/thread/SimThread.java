@@ -308,7 +308,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     }
 
     @Override
-    boolean isKilled() {
+    public boolean isKilled() {
         return killed;
     }
 

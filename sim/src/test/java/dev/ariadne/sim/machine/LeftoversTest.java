@@ -7,10 +7,12 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Trace;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import programs.Churn;
 
 /** Whether anything of a machine is left once its run is over. */
+@Tag("live")
 class LeftoversTest {
     private static final int RUNS = 100;
 

@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import programs.MethodTypes;
 
 /** Runs at the same time in one JVM, which shares tables of the JDK between them. */
+@Tag("live")
 class SideBySideTest {
     @Test
     @Timeout(120)

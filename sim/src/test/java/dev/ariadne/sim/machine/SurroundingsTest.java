@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -24,6 +25,7 @@ import programs.SocketCases;
 import programs.ThreadCases;
 
 /** Whether the computer and its JVM have a say in what simulated machines do. */
+@Tag("live")
 class SurroundingsTest {
     /** A network namespace of its own has loopback alone. */
     private static final List<String> NO_ROUTE =

@@ -17,9 +17,9 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instruments the JDK of the running JVM, once. Threads that no simulation has made find everything as it was.
+ * Instruments the JDK of the running JVM, once. Threads outside a simulation see the JDK's usual behaviour.
  *
- * <p>Refuses a JDK in which something is missing that a rule is for, because simulated code would get out there.
+ * <p>The agent rejects a JDK that lacks a method which a required rule intercepts, because programs could escape from the simulation there.
  */
 public final class Agent {
     private static final String[] OPENED = {
@@ -39,13 +39,26 @@ public final class Agent {
     };
 
     private static @Nullable Rules installed;
+    private static volatile @Nullable Transformer active;
 
     private Agent() {}
 
-    /** Sees to it that the JDK is instrumented. */
+    /** Instruments the JDK, unless that has already been done. */
     public static synchronized void install() {
         if (installed == null) {
             installed = instrument(Attacher.instrumentation());
+        }
+    }
+
+    /**
+     * Checks that all shared classes that were loaded since {@link #install} have been rewritten.
+     *
+     * @throws IllegalStateException if such a class runs unsimulated
+     */
+    public static void checkAllClassesRewritten() {
+        Transformer transformer = active;
+        if (transformer != null) {
+            transformer.checkNoFailure();
         }
     }
 
@@ -83,11 +96,9 @@ public final class Agent {
                 }
             }
             instrumentation.retransformClasses(loaded.toArray(Class<?>[]::new));
-            RuntimeException failure = transformer.failure;
-            if (failure != null) {
-                throw failure;
-            }
+            transformer.checkNoFailure();
             JdkRequirements.check(rules);
+            active = transformer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
@@ -96,7 +107,7 @@ public final class Agent {
         return rules;
     }
 
-    /** Opens what hooks and the simulation use of {@code java.base} to them. */
+    /** Opens the packages of {@code java.base} that the hooks and the simulator use. */
     private static void open(Instrumentation instrumentation) throws ClassNotFoundException {
         Module base = Object.class.getModule();
         Module hooks = Class.forName((Rules.HOOKS + "Gone").replace('/', '.'), false, null)

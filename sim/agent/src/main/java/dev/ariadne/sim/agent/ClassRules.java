@@ -109,6 +109,9 @@ final class ClassRules {
         rules.outsideIf(link + rest, "LinkHooks.isShared");
         rules.outsideIf(link + "I" + rest, "LinkHooks.isShared");
 
+        // The JDK permanently caches handles for classes of the system class loader, which must be the real one here.
+        rules.outside(LOOKUP + "canBeCached(B" + CLASS + "Ljava/lang/invoke/MemberName;)Z");
+
         String builder = "java/lang/reflect/Proxy$ProxyBuilder";
         for (String context : List.of("Ljava/lang/Module;", "L" + builder + "$ProxyClassContext;")) {
             rules.enter(

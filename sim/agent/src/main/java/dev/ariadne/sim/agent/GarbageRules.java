@@ -29,6 +29,8 @@ final class GarbageRules {
         rules.before(
                 cleaner + ".start(Ljava/lang/ref/Cleaner;Ljava/util/concurrent/ThreadFactory;)V",
                 "GarbageHooks.startsCleaner");
+        rules.result("jdk/internal/ref/PhantomCleanable.isListEmpty()Z", "GarbageHooks.endsCleaner");
+        rules.result(cleaner + "$CleanableList.isEmpty()Z", "GarbageHooks.endsCleaner");
         rules.search(cleaner + "$InnocuousThreadFactory");
         rules.callWithin(
                 cleaner + "$InnocuousThreadFactory",

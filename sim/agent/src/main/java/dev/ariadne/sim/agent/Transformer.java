@@ -29,9 +29,10 @@ final class Transformer implements ClassFileTransformer {
     /** Shared classes that were rewritten before they were loaded. */
     private final Set<String> rewrittenFirst = ConcurrentHashMap.newKeySet();
 
-    /** The last failure to rewrite a shared class. The JVM ignores exceptions from a transformer. */
-    @Nullable
-    volatile RuntimeException failure;
+    /** The first shared class that could not be rewritten. The JVM ignores exceptions from a transformer, and loads the original class. */
+    private @Nullable String failedType;
+
+    private volatile @Nullable Throwable failure;
 
     Transformer(Rules rules, Hierarchy hierarchy) {
         this.rules = rules;
@@ -92,9 +93,24 @@ final class Transformer implements ClassFileTransformer {
                 rewrittenFirst.add(type);
             }
             return rewritten;
-        } catch (RuntimeException e) {
-            failure = new IllegalStateException("Cannot instrument " + type + " on JDK " + Runtime.version(), e);
+        } catch (RuntimeException | Error e) {
+            if (failure == null) { // no calls here, because the error can be a stack overflow
+                failedType = type;
+                failure = e;
+            }
             return null;
+        }
+    }
+
+    /** @throws IllegalStateException if the JVM has loaded a shared class that could not be rewritten */
+    void checkNoFailure() {
+        Throwable cause = failure;
+        if (cause != null) {
+            throw new IllegalStateException(
+                    "Cannot rewrite " + String.valueOf(failedType).replace('/', '.') + " on JDK " + Runtime.version()
+                            + ", so its code would run unsimulated. No run in this JVM can use machines. Use a JDK"
+                            + " from 17 to 25, or another version of the test library that contains the class.",
+                    cause);
         }
     }
 

@@ -168,6 +168,12 @@ public final class GarbageHooks {
         }
     }
 
+    /** Filters the exit condition of a cleaner's thread. Its loop ignores all errors, so it would otherwise outlive its process. */
+    public static boolean endsCleaner(boolean isIdle) {
+        Guest guest = Guest.current();
+        return isIdle || (guest != null && guest.isKilled());
+    }
+
     public static int cleanerNumber(AtomicInteger counter) {
         Guest guest = Guest.current();
         return guest == null ? counter.getAndIncrement() : Heap.of(guest).cleaners++;

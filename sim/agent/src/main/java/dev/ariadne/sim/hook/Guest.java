@@ -123,6 +123,9 @@ public abstract class Guest {
 
     public abstract boolean isAlive();
 
+    /** Returns whether the process has ended, so that this thread is only unwinding its stack. */
+    public abstract boolean isKilled();
+
     public abstract Thread.State state();
 
     /** The threads of the process that are alive. */

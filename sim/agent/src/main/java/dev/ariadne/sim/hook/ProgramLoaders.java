@@ -60,7 +60,6 @@ public final class ProgramLoaders {
     }
 
     /** Called at the end of the constructor of every class loader. */
-    @SuppressWarnings("unchecked")
     public static void created(ClassLoader loader) {
         ProgramLoader owner = ownerOfNew(loader);
         if (owner == null) {
@@ -74,8 +73,13 @@ public final class ProgramLoaders {
             Guest.UNSAFE.putReference(loader, LOCKS, new ConcurrentHashMap<>());
             registration.isSerial = true;
         }
-        ((Map<Object, Object>) SharedSecrets.getJavaLangAccess().createOrGetClassLoaderValueMap(loader))
-                .put(KEY, registration);
+        attachments(loader).put(KEY, registration);
+    }
+
+    /** Returns a concurrent map that lives as long as a loader. Unlike in a weak hash map, its values may reference the loader. */
+    @SuppressWarnings("unchecked")
+    public static Map<Object, Object> attachments(ClassLoader loader) {
+        return (Map<Object, Object>) SharedSecrets.getJavaLangAccess().createOrGetClassLoaderValueMap(loader);
     }
 
     private static @Nullable ProgramLoader ownerOfNew(ClassLoader loader) {

@@ -1,0 +1,88 @@
+package dev.ariadne.sim.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.EngineDiscoveryRequest;
+import org.junit.platform.engine.ExecutionRequest;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
+import org.junit.platform.engine.support.descriptor.EngineDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+class OtherEngineFilterTest {
+    interface Methods {
+        @OnMachine
+        void onMachine();
+
+        @SimTest
+        void simTest();
+
+        void plain();
+    }
+
+    @OnMachine
+    interface AnnotatedClass {
+        void plain();
+    }
+
+    @Test
+    void annotated_tests_of_another_engine_are_rejected() {
+        assertThatThrownBy(() -> discover(Methods.class.getName(), "onMachine"))
+                .hasMessageContaining("Methods.onMachine has @OnMachine, but the engine other would run it without");
+        assertThatThrownBy(() -> discover(Methods.class.getName(), "simTest")).hasMessageContaining("has @SimTest");
+        assertThatThrownBy(() -> discover(AnnotatedClass.class.getName(), "plain"))
+                .hasMessageContaining("has @OnMachine");
+        assertThatThrownBy(() -> discover(AnnotatedClass.class.getName(), "a feature name"))
+                .hasMessageContaining("has @OnMachine");
+    }
+
+    @Test
+    void other_tests_of_another_engine_are_kept() {
+        assertThat(discover(Methods.class.getName(), "plain")).isOne();
+        assertThat(discover(Methods.class.getName(), "a feature name")).isOne();
+        assertThat(discover("a.feature.File", "a scenario")).isOne();
+    }
+
+    /** Returns the number of tests that a launcher with the default filters keeps. */
+    private static long discover(String className, String method) {
+        LauncherConfig config = LauncherConfig.builder()
+                .enableTestEngineAutoRegistration(false)
+                .addTestEngines(new OneTestEngine(MethodSource.from(className, method)))
+                .build();
+        return LauncherFactory.create(config)
+                .discover(LauncherDiscoveryRequestBuilder.request().build())
+                .countTestIdentifiers(TestIdentifier::isTest);
+    }
+
+    private record OneTestEngine(MethodSource source) implements TestEngine {
+        @Override
+        public String getId() {
+            return "other";
+        }
+
+        @Override
+        public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
+            EngineDescriptor root = new EngineDescriptor(id, "other");
+            root.addChild(new AbstractTestDescriptor(id.append("test", "one"), "one", source) {
+                @Override
+                public Type getType() {
+                    return Type.TEST;
+                }
+            });
+            return root;
+        }
+
+        @Override
+        public void execute(ExecutionRequest request) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}

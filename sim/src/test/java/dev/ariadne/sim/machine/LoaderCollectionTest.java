@@ -1,0 +1,75 @@
+package dev.ariadne.sim.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.world.Trace;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import programs.LoaderUser;
+
+/** Checks that nothing in the JVM retains a class loader that the simulator no longer uses. */
+@Tag("live")
+public class LoaderCollectionTest {
+    private static final List<ClassLoader> REPORTED = new ArrayList<>();
+
+    /** Called by {@link LoaderUser}, which shares this class with the test. */
+    public static void report(ClassLoader loader) {
+        REPORTED.add(loader);
+    }
+
+    @Test
+    void loaders_of_a_program_that_generates_classes_are_collected() throws Exception {
+        assertCollected(runTwice(getClass().getClassLoader(), "generate"));
+    }
+
+    @Test
+    void reusable_loaders_are_collected_with_the_program_files() throws Exception {
+        assertCollected(runTwiceFromFiles());
+    }
+
+    private static List<WeakReference<ClassLoader>> runTwiceFromFiles() throws Exception {
+        Path classes = Path.of(LoaderUser.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        try (ProgramFiles files = new ProgramFiles(List.of(classes))) {
+            return runTwice(files);
+        }
+    }
+
+    private static List<WeakReference<ClassLoader>> runTwice(ClassLoader programs, String... arguments) {
+        Sim sim = Sim.play(
+                run -> {
+                    Machine machine = run.machine("one", programs);
+                    machine.main(LoaderUser.class.getName(), arguments);
+                    run.runFor(Duration.ofSeconds(1));
+                    machine.kill();
+                    machine.start();
+                    run.runFor(Duration.ofSeconds(1));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(sim.violation()).isNull();
+        List<WeakReference<ClassLoader>> loaders =
+                REPORTED.stream().map(WeakReference::new).toList();
+        REPORTED.clear();
+        assertThat(loaders).as("%s", sim.warnings()).hasSize(2);
+        return loaders;
+    }
+
+    private static void assertCollected(List<WeakReference<ClassLoader>> loaders) throws Exception {
+        for (int i = 0; i < 10 && loaders.stream().anyMatch(loader -> !loader.refersTo(null)); i++) {
+            System.gc();
+        }
+        assertThat(loaders).allMatch(loader -> loader.refersTo(null));
+    }
+}
