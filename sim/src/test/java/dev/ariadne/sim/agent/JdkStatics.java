@@ -64,6 +64,12 @@ final class JdkStatics {
     private final Set<String> immutable = new HashSet<>();
     private final Set<String> handles = new HashSet<>();
 
+    /** The class of the object that a static initializer creates for a field, by field. */
+    private final Map<String, String> created = new HashMap<>();
+
+    /** Classes with an instance field that holds a mutable container, or that is assigned outside constructors. */
+    private final Set<String> stateful = new HashSet<>();
+
     private JdkStatics() {}
 
     static JdkStatics scan() {
@@ -95,13 +101,25 @@ final class JdkStatics {
         return Objects.requireNonNull(descriptors.get(field));
     }
 
-    /** Returns the fields that are assigned outside static initializers, or that hold a counter or a mutable container. */
+    /** Returns the fields that are assigned outside static initializers, or that hold a counter, a mutable container or a stateful singleton. */
     List<String> mutable() {
         return fields().stream()
                 .filter(field -> written.contains(field)
                         || handles.contains(field)
+                        || isStatefulSingleton(field)
                         || (CONTAINER.matcher(descriptor(field)).matches() && !immutable.contains(field)))
                 .toList();
+    }
+
+    private boolean isStatefulSingleton(String field) {
+        String descriptor = descriptor(field);
+        String declared = descriptor.startsWith("L") ? descriptor.substring(1, descriptor.length() - 1) : null;
+        for (String at = created.getOrDefault(field, declared); at != null; at = parents.get(at)) {
+            if (stateful.contains(at) && !immutable.contains(field)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the uses outside static initializers. */
@@ -139,6 +157,8 @@ final class JdkStatics {
             int kind = access & (Opcodes.ACC_STATIC | Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC);
             if (kind == Opcodes.ACC_STATIC && value == null) {
                 descriptors.put(type + "." + name, descriptor);
+            } else if ((access & Opcodes.ACC_STATIC) == 0 && CONTAINER.matcher(descriptor).matches()) {
+                stateful.add(type);
             }
             return null;
         }
@@ -169,7 +189,11 @@ final class JdkStatics {
                     if (method.equals("<clinit>")) {
                         if (isWrite && IMMUTABLE.matcher(lastCall).matches()) {
                             immutable.add(owner + "." + name);
+                        } else if (isWrite && fieldType.startsWith("L") && lastCall.endsWith(".<init>")) {
+                            created.put(owner + "." + name, lastCall.substring(0, lastCall.indexOf('.')));
                         }
+                    } else if (opcode == Opcodes.PUTFIELD && !method.equals("<init>")) {
+                        stateful.add(owner);
                     } else if (isWrite || opcode == Opcodes.GETSTATIC) {
                         uses.add(new Use(type, owner, name));
                         if (isWrite) {

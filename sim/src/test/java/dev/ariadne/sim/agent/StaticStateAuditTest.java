@@ -30,7 +30,8 @@ class StaticStateAuditTest {
         }
         Set<String> unclassified = new TreeSet<>();
         for (String field : JDK.mutable()) {
-            if (!isPerProcess(field) && shared.stream().noneMatch(field::startsWith)) {
+            String type = JDK.descriptor(field);
+            if (!isPerProcess(field) && shared.stream().noneMatch(line -> field.startsWith(line) || type.startsWith(line))) {
                 unclassified.add(field);
             }
         }

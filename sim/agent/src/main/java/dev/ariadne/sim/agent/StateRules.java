@@ -85,6 +85,8 @@ final class StateRules {
         statics.types("java/util/Random", "java/security/SecureRandom");
         statics.fields(
                 "java/lang/Thread.defaultUncaughtExceptionHandler",
+                "java/nio/charset/Charset.cache1",
+                "java/nio/charset/Charset.cache2",
                 "java/util/Date.defaultCenturyStart",
                 "java/util/ResourceBundle.cacheList",
                 "java/util/ResourceBundle.referenceQueue",
@@ -112,7 +114,10 @@ final class StateRules {
                 "sun/util/logging/PlatformLogger",
                 "com/sun/jmx/remote/util/ClassLogger");
         statics.supplied("java/util/logging/LogManager.manager");
-        statics.fields("java/util/logging/LogRecord.globalSequenceNumber", "sun/util/logging/PlatformLogger.loggers");
+        statics.fields(
+                "java/util/logging/LogRecord.globalSequenceNumber",
+                "java/util/logging/Logging.logManager",
+                "sun/util/logging/PlatformLogger.loggers");
         statics.classes(
                 "java/lang/System$LoggerFinder", "java/util/logging/FileHandler", "java/util/logging/Level$KnownLevel");
         statics.packages("jdk/internal/logger");

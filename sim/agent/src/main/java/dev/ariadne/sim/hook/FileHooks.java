@@ -16,7 +16,6 @@ import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -244,16 +243,7 @@ public final class FileHooks {
         return null;
     }
 
-    /** Returns the installed providers, with the machine's provider in place of the real one. The JDK caches the list for the whole JVM. */
     public static List<FileSystemProvider> installedProviders() {
-        FileSystemProvider own = files().provider();
-        Guest.beginOutside();
-        try {
-            List<FileSystemProvider> providers = new ArrayList<>(FileSystemProvider.installedProviders());
-            providers.set(0, own);
-            return Collections.unmodifiableList(providers);
-        } finally {
-            Guest.endOutside();
-        }
+        return FileSystemProviders.of(Objects.requireNonNull(Guest.current()));
     }
 }
