@@ -20,6 +20,9 @@ final class NativeLibraries {
     /** Storage engines whose callers have no fallback and tend to hide the reason why loading failed. */
     private static final List<String> NATIVE_STORAGE = List.of("rocksdb", "sqlite", "leveldb", "lmdb", "duckdb");
 
+    /** Native transports, which their callers replace with NIO. Rejecting one needs no warning. */
+    private static final List<String> OPTIONAL_TRANSPORTS = List.of("netty_transport_native_");
+
     private static final MethodHandle LOAD = loadMethod("load0");
     private static final MethodHandle LOAD_BY_NAME = loadMethod("loadLibrary0");
 
@@ -45,7 +48,8 @@ final class NativeLibraries {
         String name = library.getName();
         if (!isAllowed(guest, name)) {
             UnsatisfiedLinkError rejection = reject(guest, "java.lang.System.load", name);
-            if (library.isFile()) { // random parts of the name would make one warning per seed
+            if (library.isFile() && !matches(OPTIONAL_TRANSPORTS, name)) {
+                // Random parts of the name would make one warning per seed.
                 guest.warn("native library " + name.replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*")
                         + " was not loaded. If it only computes, allow it with Machine.allowNative.");
             }
