@@ -127,7 +127,8 @@ class JunitResultsTest {
         assertThat(run(test))
                 .singleElement()
                 .asString()
-                .containsSubsequence("not deterministic", "First event that differs", "lambda$" + test, "Usual remedies");
+                .containsSubsequence(
+                        "not deterministic", "First event that differs", "lambda$" + test, "Usual remedies");
     }
 
     private static String read(String file) throws IOException {

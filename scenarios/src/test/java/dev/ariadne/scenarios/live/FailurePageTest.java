@@ -122,7 +122,9 @@ class FailurePageTest {
                             .isEqualTo(isDark ? "rgb(18, 22, 27)" : "rgb(255, 255, 255)");
                     assertThat((Long) browser.evaluate("document.querySelector('canvas').clientWidth"))
                             .isGreaterThan(width - 60L);
-                    assertThat(browser.evaluate(OVERLAPS)).as("overlapping labels").isEqualTo(0L);
+                    assertThat(browser.evaluate(OVERLAPS))
+                            .as("overlapping labels")
+                            .isEqualTo(0L);
                     keep(browser, width + (isDark ? "-dark" : "-light"));
                 }
             }

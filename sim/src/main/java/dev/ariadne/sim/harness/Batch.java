@@ -221,7 +221,8 @@ public final class Batch {
     }
 
     private void repeatFirst() {
-        boolean hasHung = failures.values().stream().anyMatch(failure -> failure.hash().isEmpty());
+        boolean hasHung =
+                failures.values().stream().anyMatch(failure -> failure.hash().isEmpty());
         if (hasHung || failures.containsKey(0)) {
             return;
         }

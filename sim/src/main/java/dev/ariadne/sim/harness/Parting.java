@@ -45,7 +45,8 @@ public final class Parting {
         Line earlier = details == null ? null : details.first();
         if (details != null && earlier != null && earlier.record() < different.record()) {
             parting.text.add("");
-            parting.add("the runs diverge earlier, in a step without a record; the last steps that both share", details);
+            parting.add(
+                    "the runs diverge earlier, in a step without a record; the last steps that both share", details);
         }
         return parting.text;
     }

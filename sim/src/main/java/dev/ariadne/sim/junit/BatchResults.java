@@ -16,7 +16,8 @@ import org.opentest4j.TestAbortedException;
 final class BatchResults implements Batch.Listener {
     private static final int KINDS_MAX = 10;
 
-    // After the last new kind of failure, the batch stops at the first of these limits. They count simulated work and not real time, so the
+    // After the last new kind of failure, the batch stops at the first of these limits. They count simulated work and
+    // not real time, so the
     // same seeds run on every computer.
     private static final int REPEATS_MAX = 10;
     private static final int SEEDS_MAX = 100;

@@ -39,7 +39,8 @@ enum BuildTool {
         return switch (this) {
             case MAVEN -> maven() + quoted("-Dtest=" + shortType + "#" + method) + properties;
             case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
-            case IDE -> "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
+            case IDE ->
+                "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
         };
     }
 

@@ -72,7 +72,9 @@ final class Diagnosis {
 
     private static ReplayLine select(ReplayLine command, RunResult whole, RunResult shrunk) {
         Plan part = shrunk.given();
-        return part == null || shrunk.equals(whole) ? command : command.with("sim.faults", FaultSelection.of(part, plan(whole)));
+        return part == null || shrunk.equals(whole)
+                ? command
+                : command.with("sim.faults", FaultSelection.of(part, plan(whole)));
     }
 
     private FailureReport report(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {

@@ -35,13 +35,16 @@ record FailureKind(String title, String place) {
             return title(failure); // its stack shows only where the test was waiting
         }
         return title(failure)
-                + frame(failure.where()).map(frame -> " at " + Origin.line(frame)).orElse("");
+                + frame(failure.where())
+                        .map(frame -> " at " + Origin.line(frame))
+                        .orElse("");
     }
 
     private static String title(SeedFailure failure) {
         String check = failure.violation().check();
         Throwable origin = origin(failure.where());
-        String ofThrown = origin instanceof AssertionError ? ASSERTION : origin.getClass().getSimpleName();
+        String ofThrown =
+                origin instanceof AssertionError ? ASSERTION : origin.getClass().getSimpleName();
         return switch (check) {
             case "Uncaught" -> origin instanceof AssertionError ? ASSERTION : "Uncaught " + ofThrown;
             case "WayOut" -> "Simulation escape (WayOut)";

@@ -47,7 +47,8 @@ final class FailureReport {
     }
 
     private void section(String heading, Stream<String> lines) {
-        section(Stream.concat(Stream.of(heading), lines.map(line -> "  " + line)).toList());
+        section(Stream.concat(Stream.of(heading), lines.map(line -> "  " + line))
+                .toList());
     }
 
     /** Adds lines made by {@link #field}. */
@@ -59,9 +60,8 @@ final class FailureReport {
     /** Lists faults under a heading. If there are many, the last ones are shown. */
     FailureReport faults(String heading, List<TimedFault> faults, Chronicle chronicle) {
         int omitted = Math.max(0, faults.size() - FAULTS_SHOWN);
-        Stream<String> shown = faults.stream()
-                .skip(omitted)
-                .map(fault -> timed(fault.at(), FaultDescription.of(fault, chronicle)));
+        Stream<String> shown =
+                faults.stream().skip(omitted).map(fault -> timed(fault.at(), FaultDescription.of(fault, chronicle)));
         Stream<String> earlier = Stream.of("... " + Sentences.count(omitted, "earlier fault"));
         section(heading, omitted == 0 ? shown : Stream.concat(earlier, shown));
         return this;

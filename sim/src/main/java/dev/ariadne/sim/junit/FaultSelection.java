@@ -47,7 +47,9 @@ final class FaultSelection {
                         "-Dsim.faults: '" + item + "' is not the number of a fault; write 2, or 2,5, or 5@2, or none");
             }
             TimedFault fault = get(whole, numbers.group(1));
-            long at = numbers.group(2) == null ? fault.at() : get(whole, numbers.group(2)).at();
+            long at = numbers.group(2) == null
+                    ? fault.at()
+                    : get(whole, numbers.group(2)).at();
             faults.add(new TimedFault(at, fault.fault()));
         }
         faults.sort(Comparator.comparingLong(TimedFault::at));
@@ -56,9 +58,10 @@ final class FaultSelection {
 
     private static TimedFault get(Plan whole, String number) {
         if (Integer.parseInt(number) > whole.faults().size()) {
-            throw new BadSettingException("-Dsim.faults selects fault " + number + ", but seed " + whole.seed() + " has "
-                    + Sentences.count(whole.faults().size(), "fault")
-                    + ". The code may have changed; remove -Dsim.faults to run the whole seed.");
+            throw new BadSettingException(
+                    "-Dsim.faults selects fault " + number + ", but seed " + whole.seed() + " has "
+                            + Sentences.count(whole.faults().size(), "fault")
+                            + ". The code may have changed; remove -Dsim.faults to run the whole seed.");
         }
         return whole.faults().get(Integer.parseInt(number) - 1);
     }

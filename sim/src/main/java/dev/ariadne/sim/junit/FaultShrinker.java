@@ -45,11 +45,14 @@ final class FaultShrinker {
         Plan start = new Plan(whole.scenario(), whole.seed(), new TreeMap<>(), begun, List.of());
         FaultShrinker shrinker = new FaultShrinker(runner, failed, limit);
         Plan rest = Shrinker.shrink(
-                start, plan -> plan.equals(start) || shrinker.fails(whole.withFaults(plan.faults())), Integer.MAX_VALUE);
+                start,
+                plan -> plan.equals(start) || shrinker.fails(whole.withFaults(plan.faults())),
+                Integer.MAX_VALUE);
         boolean isMinimal = shrinker.isMinimal;
         shrinker.tryAlone(whole, rest.faults());
         if (shrinker.smallest.equals(failed) && begun.size() > 1) {
-            shrinker.fails(whole.withFaults(begun)); // as a plan, the run tells the analysis of causes that its faults matter
+            shrinker.fails(
+                    whole.withFaults(begun)); // as a plan, the run tells the analysis of causes that its faults matter
         }
         return new Shrunk(shrinker.smallest, isMinimal);
     }
@@ -61,7 +64,8 @@ final class FaultShrinker {
     private void tryAlone(Plan whole, List<TimedFault> faults) {
         for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
             for (int first = 0; first < Math.min(last, ALONE_MAX); first++) {
-                TimedFault moved = new TimedFault(faults.get(first).at(), faults.get(last).fault());
+                TimedFault moved =
+                        new TimedFault(faults.get(first).at(), faults.get(last).fault());
                 if (fails(whole.withFaults(List.of(moved)))) {
                     return;
                 }

@@ -51,7 +51,9 @@ final class Frames {
     static boolean isOfUser(StackTraceElement frame) {
         String module = Objects.requireNonNullElse(frame.getModuleName(), "");
         return !isOfTool(frame)
-                && JDK.stream().noneMatch(prefix -> module.startsWith(prefix) || frame.getClassName().startsWith(prefix));
+                && JDK.stream()
+                        .noneMatch(prefix -> module.startsWith(prefix)
+                                || frame.getClassName().startsWith(prefix));
     }
 
     /** Returns the innermost frame of the user's code. */

@@ -70,9 +70,11 @@ final class Nondeterminism {
         }
         lines.add("Usual remedies:");
         if (hasMachines) {
-            lines.add("  - The test method runs outside the machines. Use sim.pick or sim.draws there, not real clocks or random numbers.");
+            lines.add(
+                    "  - The test method runs outside the machines. Use sim.pick or sim.draws there, not real clocks or random numbers.");
             lines.add("  - Create threads, pools and clients on a machine, not in the test's set-up.");
-            lines.add("  - Do not pass real state to a machine: system properties, files of this computer, results of native code.");
+            lines.add(
+                    "  - Do not pass real state to a machine: system properties, files of this computer, results of native code.");
         } else {
             lines.add("  - Take time and random numbers from Host or Sim, not from System, Random or UUID.");
             lines.add("  - Iterate over lists, TreeMap or LinkedHashMap, not over HashMap, HashSet or Set.of.");
@@ -82,16 +84,18 @@ final class Nondeterminism {
     }
 
     private List<String> difference(long guess) throws IOException {
-        DivergenceFinder.Runner again = stretch -> Excerpt.of(
-                stretch, trace -> repeat.apply(trace).fingerprint());
+        DivergenceFinder.Runner again =
+                stretch -> Excerpt.of(stretch, trace -> repeat.apply(trace).fingerprint());
         DivergenceFinder finder = new DivergenceFinder(again, again);
         Divergence records = finder.inRecords(guess, ATTEMPTS);
         if (records == null) {
-            return List.of("  Further runs did not repeat the difference. It is rare, or depends on state that an earlier run left.");
+            return List.of(
+                    "  Further runs did not repeat the difference. It is rare, or depends on state that an earlier run left.");
         }
         Line different = records.either();
         if (different == null) {
-            return List.of("  The simulated events are the same, but the results differ. Look at the test's own assertions.");
+            return List.of(
+                    "  The simulated events are the same, but the results differ. Look at the test's own assertions.");
         }
         List<String> lines = new ArrayList<>(List.of("First event that differs:"));
         lines.add("  one run:   " + text(records.first()));
@@ -179,7 +183,8 @@ final class Nondeterminism {
     private static boolean isOfUser(String frame) {
         Matcher parts = FRAME.matcher(frame);
         return parts.matches()
-                && Frames.isOfUser(new StackTraceElement(null, parts.group(1), null, parts.group(2), parts.group(3), null, 0));
+                && Frames.isOfUser(
+                        new StackTraceElement(null, parts.group(1), null, parts.group(2), parts.group(3), null, 0));
     }
 
     private static List<String> prefixed(String prefix, List<String> frames) {

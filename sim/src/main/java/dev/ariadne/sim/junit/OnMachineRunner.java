@@ -93,11 +93,17 @@ final class OnMachineRunner {
         fields.addAll(traced.files());
         if (results.isDynamic(failure.where())) {
             return results.dynamicNodes(thrown -> {
-                Violation violation = new Violation("Uncaught", failure.violation().at(), thrown.toString());
+                Violation violation =
+                        new Violation("Uncaught", failure.violation().at(), thrown.toString());
                 SeedFailure own = new SeedFailure(failure.seed(), "", violation, thrown);
                 return RunResult.assumption(thrown) != null
                         ? thrown
-                        : new SimFailure(new FailureReport(own).fields(fields).details(sim).lines(), thrown);
+                        : new SimFailure(
+                                new FailureReport(own)
+                                        .fields(fields)
+                                        .details(sim)
+                                        .lines(),
+                                thrown);
             });
         }
         FailureReport report = new FailureReport(failure);

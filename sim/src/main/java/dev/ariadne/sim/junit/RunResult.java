@@ -90,6 +90,7 @@ record RunResult(
     }
 
     Fingerprint fingerprint() {
-        return Fingerprint.of(seed, trace, failure == null ? "" : failure.violation().toString());
+        return Fingerprint.of(
+                seed, trace, failure == null ? "" : failure.violation().toString());
     }
 }

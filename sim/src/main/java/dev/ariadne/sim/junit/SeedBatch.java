@@ -44,7 +44,10 @@ final class SeedBatch {
      * @param seedsRun the number of seeds whose results count
      */
     private record Outcome(
-            BatchReport report, BatchResults results, @Nullable RunResult warmUp, long seedsRun) {}
+            BatchReport report,
+            BatchResults results,
+            @Nullable RunResult warmUp,
+            long seedsRun) {}
 
     SeedBatch(SeedRunner runner, ReplayLine replay, Options options, List<Long> regressionSeeds) {
         this.runner = runner;
@@ -64,8 +67,8 @@ final class SeedBatch {
                         : Seeds.count("seeds of " + test, settings.from(), settings.seeds()));
         int begin = (int) shard.before(all.size());
         seeds = List.copyOf(all).subList(begin, begin + (int) shard.share(all.size()));
-        regressions =
-                (int) regressionSeeds.stream().filter(seeds::contains).distinct().count();
+        regressions = (int)
+                regressionSeeds.stream().filter(seeds::contains).distinct().count();
         shardPrefix = shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ";
     }
 
@@ -155,7 +158,8 @@ final class SeedBatch {
     private SimFailure diagnose(BatchResults.Group group) {
         Outcome done = outcome();
         int others = done.results().groups().size() - 1;
-        String text = failed(group.seeds(), done) + (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately");
+        String text = failed(group.seeds(), done)
+                + (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately");
         if (done.seedsRun() < seeds.size()) {
             text += "; " + (seeds.size() - done.seedsRun()) + " not run";
         }
@@ -193,6 +197,7 @@ final class SeedBatch {
 
     private static String failed(List<Long> failed, Outcome done) {
         String names = failed.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-        return failed.size() + " of " + done.seedsRun() + " failed: " + names + (failed.size() > SEEDS_NAMED ? ", ..." : "");
+        return failed.size() + " of " + done.seedsRun() + " failed: " + names
+                + (failed.size() > SEEDS_NAMED ? ", ..." : "");
     }
 }

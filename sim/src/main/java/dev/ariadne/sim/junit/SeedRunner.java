@@ -88,6 +88,7 @@ final class SeedRunner {
     }
 
     BatchReport runEach(List<Long> seeds, int threads, Batch.Listener listener) {
-        return Batch.runEach(simulation, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, listener);
+        return Batch.runEach(
+                simulation, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, listener);
     }
 }

@@ -56,7 +56,8 @@ final class Seeds {
 
     static List<Long> count(String where, long from, long count) {
         if (count < 1 || count > MAX) {
-            throw new BadSettingException(where + ": the number of seeds must be from 1 to " + MAX + ", but is " + count);
+            throw new BadSettingException(
+                    where + ": the number of seeds must be from 1 to " + MAX + ", but is " + count);
         }
         return LongStream.range(from, Math.addExact(from, count)).boxed().toList();
     }

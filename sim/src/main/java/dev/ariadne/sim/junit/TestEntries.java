@@ -58,7 +58,8 @@ final class TestEntries {
         String repeated = options.get("sim.repeat").orElse(null);
         String replayed = options.get("sim.seed").orElse(null);
         if (options.get("sim.faults").isPresent() && (replayed == null || plan != null || repeated != null)) {
-            throw new BadSettingException("-Dsim.faults selects faults of a seed; use it only together with -Dsim.seed");
+            throw new BadSettingException(
+                    "-Dsim.faults selects faults of a seed; use it only together with -Dsim.seed");
         } else if (plan != null) {
             return Stream.of(new TestEntry("plan " + plan, () -> replayFile(plan)));
         } else if (repeated != null) {
@@ -157,7 +158,9 @@ final class TestEntries {
             try (InputStream in = open(file)) {
                 seeds.addAll(Seeds.parseLines(
                         file,
-                        new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()));
+                        new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                                .lines()
+                                .toList()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

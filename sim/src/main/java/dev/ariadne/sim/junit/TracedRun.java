@@ -24,7 +24,13 @@ import java.util.function.Function;
  * @param stem the name with which its files begin
  * @param logs the names of the log files
  */
-record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, OutputFolder folder, String stem, List<String> logs) {
+record TracedRun(
+        RunResult result,
+        Chronicle chronicle,
+        List<Cause> causes,
+        OutputFolder folder,
+        String stem,
+        List<String> logs) {
 
     /** Performs a run with a trace, and writes its files. */
     static TracedRun of(OutputFolder folder, String stem, Function<Trace, RunResult> run) {
@@ -42,7 +48,8 @@ record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, Outp
             logs.add(name);
         });
         Sim sim = result.sim();
-        // The faults of a given plan were selected, usually by shrinking. A report and its replay therefore rank the causes alike.
+        // The faults of a given plan were selected, usually by shrinking. A report and its replay therefore rank the
+        // causes alike.
         List<Cause> causes =
                 sim == null || result.failure() == null ? List.of() : Causes.of(chronicle, result.given() != null);
         TracedRun traced = new TracedRun(result, chronicle, causes, folder, stem, logs);
@@ -58,7 +65,8 @@ record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, Outp
         SeedFailure failure = result.failure();
         Page page = new Page(
                 failure == null ? "The run passed" : FailureKind.headline(failure),
-                folder.test() + ", seed " + sim.seed() + settings(sim).map(text -> ", " + text).orElse(""),
+                folder.test() + ", seed " + sim.seed()
+                        + settings(sim).map(text -> ", " + text).orElse(""),
                 chronicle);
         page.withCauses(causes);
         page.withWarnings(sim.warnings());
@@ -90,7 +98,8 @@ record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, Outp
             lines.add(FailureReport.field("Logs", folder.pathOf(name)));
         }
         lines.add(FailureReport.field(
-                "Trace", folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
+                "Trace",
+                folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
         return lines;
     }
 }

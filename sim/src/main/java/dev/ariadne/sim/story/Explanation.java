@@ -84,7 +84,9 @@ public final class Explanation {
                 .mapToInt(event -> Math.min(WHO_MAX, sentences.who(event).length()))
                 .max()
                 .orElse(0);
-        return slice.size() > 1 ? slice.stream().map(event -> line(event, width)).toList() : List.of();
+        return slice.size() > 1
+                ? slice.stream().map(event -> line(event, width)).toList()
+                : List.of();
     }
 
     /** Omits the middle of a long text. */

@@ -45,7 +45,8 @@ public final class FaultDescription {
         if (timed.fault() instanceof Fault.PowerLoss loss) {
             List<String> hit = chronicle.events().stream()
                     .filter(event -> event.time() == timed.at() && MachineLogs.isMachine(chronicle, event.subject()))
-                    .filter(event -> event.kind().equals("crash") || event.kind().equals("power-loss"))
+                    .filter(event ->
+                            event.kind().equals("crash") || event.kind().equals("power-loss"))
                     .map(event -> chronicle.nameOf(event.subject()))
                     .distinct()
                     .toList();
@@ -70,8 +71,11 @@ public final class FaultDescription {
         if (fault instanceof Fault.Crash f) {
             return crash(f.kind(), f.node()) + restart(f.downNanos());
         } else if (fault instanceof Fault.CrashInCall f) {
-            String call = f.count() == 1 ? "its next " + call(f.call()) : call(f.call()) + " " + f.count() + " from now";
-            return crash(f.kind(), f.node()) + (f.perMille() > 1_000 ? " just after " : " during ") + call
+            String call =
+                    f.count() == 1 ? "its next " + call(f.call()) : call(f.call()) + " " + f.count() + " from now";
+            return crash(f.kind(), f.node())
+                    + (f.perMille() > 1_000 ? " just after " : " during ")
+                    + call
                     + restart(f.downNanos());
         } else if (fault instanceof Fault.CrashInRecovery f) {
             return crash(f.kind(), f.node()) + ", and again in disk call " + f.count() + " of its recovery"
@@ -123,7 +127,8 @@ public final class FaultDescription {
         } else if (fault instanceof Fault.Reset f) {
             return "connections between " + name(f.one()) + " and " + name(f.other()) + " are reset";
         } else if (fault instanceof Fault.BadLink f) {
-            return "bad link from " + name(f.from()) + " to " + name(f.to()) + lasting(f.nanos()) + quality(f.quality());
+            return "bad link from " + name(f.from()) + " to " + name(f.to()) + lasting(f.nanos())
+                    + quality(f.quality());
         } else if (fault instanceof Fault.Network f) {
             return "bad network" + lasting(f.nanos()) + quality(f.quality());
         }
@@ -141,7 +146,8 @@ public final class FaultDescription {
         } else if (fault instanceof Fault.StallDisk f) {
             return disk(f.node()) + " stalls" + lasting(f.nanos());
         } else if (fault instanceof Fault.FillDisk f) {
-            return disk(f.node()) + " has only " + Sentences.count(f.roomBytes(), "byte") + " free" + lasting(f.nanos());
+            return disk(f.node()) + " has only " + Sentences.count(f.roomBytes(), "byte") + " free"
+                    + lasting(f.nanos());
         } else if (fault instanceof Fault.BitRot f) {
             return "bit rot in " + Sentences.count(f.sectors(), "sector") + " on " + name(f.node());
         } else if (fault instanceof Fault.MisdirectedWrite f) {

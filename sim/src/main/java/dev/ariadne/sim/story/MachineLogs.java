@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /** Builds a log for each machine of a traced run: what its programs printed, and when they started and ended. */
 public final class MachineLogs {
     private static final ImmutableSet<String> PRINTED = ImmutableSet.of("out", "err");
-    private static final ImmutableSet<String> LIFECYCLE =
-            ImmutableSet.of("start", "crash", "lost", "halt", "fail", "boot-fail", "power-loss", "pause", "resume", "uncaught", "exit");
+    private static final ImmutableSet<String> LIFECYCLE = ImmutableSet.of(
+            "start", "crash", "lost", "halt", "fail", "boot-fail", "power-loss", "pause", "resume", "uncaught", "exit");
 
     private MachineLogs() {}
 

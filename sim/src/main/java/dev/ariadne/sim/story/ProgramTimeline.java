@@ -112,7 +112,8 @@ final class ProgramTimeline {
     private List<Event> keyEvents(List<Event> events) {
         List<Event> key = new ArrayList<>();
         chronicle.violation().ifPresent(end -> {
-            key.addAll(last(events.stream().filter(e -> e.kind().equals("nemesis")).toList(), FAULTS_MAX));
+            key.addAll(
+                    last(events.stream().filter(e -> e.kind().equals("nemesis")).toList(), FAULTS_MAX));
             key.add(end);
         });
         return key;
@@ -154,7 +155,9 @@ final class ProgramTimeline {
     /** Returns the source line and the thread, followed by one line for each caller. */
     private static String source(Origin origin) {
         StringBuilder text = new StringBuilder(origin.toString());
-        origin.frames().stream().skip(1).forEach(frame -> text.append("\ncalled from ").append(Origin.line(frame)));
+        origin.frames().stream()
+                .skip(1)
+                .forEach(frame -> text.append("\ncalled from ").append(Origin.line(frame)));
         return text.toString();
     }
 

@@ -64,7 +64,8 @@ final class RunData {
         json.put(
                 "t",
                 IntStream.range(0, entries.size())
-                        .mapToObj(i -> entries.get(i).time() - (i == 0 ? 0 : entries.get(i - 1).time()))
+                        .mapToObj(i -> entries.get(i).time()
+                                - (i == 0 ? 0 : entries.get(i - 1).time()))
                         .toList());
         json.put("k", column(entry -> number(kinds, entry.kind())));
         json.put("s", column(entry -> lanes.getOrDefault(entry.subject(), -1)));
@@ -81,7 +82,9 @@ final class RunData {
                 timeline.steps().values().stream()
                         .map(all -> all.stream().map(this::index).toList())
                         .toList());
-        json.put("violation", chronicle.violation().map(end -> index(end.number())).orElse(-1));
+        json.put(
+                "violation",
+                chronicle.violation().map(end -> index(end.number())).orElse(-1));
         json.put("difference", index(difference));
         return json;
     }

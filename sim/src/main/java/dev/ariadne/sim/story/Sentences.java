@@ -68,7 +68,8 @@ public final class Sentences {
             case "resume" -> "resumes";
             case "halt" -> "stops: " + INCARNATION.matcher(event.text()).replaceFirst("");
             case "fail" -> "fails: " + INCARNATION.matcher(event.text()).replaceFirst("");
-            case "boot-fail" -> "fails to start: " + INCARNATION.matcher(event.text()).replaceFirst("");
+            case "boot-fail" ->
+                "fails to start: " + INCARNATION.matcher(event.text()).replaceFirst("");
             case "invoke" -> "requests: " + text;
             case "outcome" -> "receives: " + text;
             case "write" -> "writes " + event.text();
@@ -109,7 +110,10 @@ public final class Sentences {
     static String decimal(double value) {
         return value >= 100
                 ? Long.toString(Math.round(value))
-                : BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+                : BigDecimal.valueOf(value)
+                        .round(new MathContext(3))
+                        .stripTrailingZeros()
+                        .toPlainString();
     }
 
     private static String compact(long nanos) {

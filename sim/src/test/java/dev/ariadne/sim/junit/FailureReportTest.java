@@ -71,7 +71,8 @@ class FailureReportTest {
                 .forEach(option -> options.put(option.group(1), option.group(2)));
         assertThat(options).containsOnlyKeys("sim.seed", "sim.faults");
         assertThat(messages("fails_elsewhere_with_fewer_crashes", options))
-                .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+                .containsExactly(
+                        shown.replace("Minimal faults (2 of 5):", "Faults:").replaceFirst("\nSeeds: .*", ""));
     }
 
     @Test
@@ -79,7 +80,8 @@ class FailureReportTest {
         String shown = messages("ends_unless_it_is_paused", Map.of()).get(0);
         assertThat(shown).contains("Minimal faults (1 of 2):\n   0.100 s  crash", "-Dsim.faults=2@1");
         assertThat(messages("ends_unless_it_is_paused", Map.of("sim.seed", "1", "sim.faults", "2@1")))
-                .containsExactly(shown.replace("Minimal faults (1 of 2):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+                .containsExactly(
+                        shown.replace("Minimal faults (1 of 2):", "Faults:").replaceFirst("\nSeeds: .*", ""));
     }
 
     @Test

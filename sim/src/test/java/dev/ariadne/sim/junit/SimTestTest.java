@@ -88,7 +88,9 @@ class SimTestTest {
         assertThat(run(Samples.class, method, "sim.seed", "9..11"))
                 .satisfiesExactly(
                         nine -> assertThat(nine).isEqualTo("passed seed 9: "),
-                        ten -> assertThat(ten).startsWith("failed seed 10: Check \"round\" failed").contains("ten of them"),
+                        ten -> assertThat(ten)
+                                .startsWith("failed seed 10: Check \"round\" failed")
+                                .contains("ten of them"),
                         eleven -> assertThat(eleven).isEqualTo("passed seed 11: "));
         assertThat(BEGUN).containsExactly(9L, 10L, 11L);
         String story = read(method + "/9.trace");
@@ -223,14 +225,16 @@ class SimTestTest {
                 .singleElement()
                 .asString()
                 .contains("Page:   sim/target/sim/SimTestTest$Samples.breaks_by_a_crash/")
-                .containsPattern("Minimal faults \\(1 of \\d+\\):\n +[\\d.]+ s  power loss on all nodes, restart after ")
+                .containsPattern(
+                        "Minimal faults \\(1 of \\d+\\):\n +[\\d.]+ s  power loss on all nodes, restart after ")
                 .contains("Last events that led to the failure", "loses power", "BROKEN never down");
     }
 
     @Test
     void shrinking_can_be_turned_off() {
         for (String off : List.of("0", "false")) {
-            assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", off).get(0))
+            assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", off)
+                            .get(0))
                     .contains("\nFaults:\n")
                     .doesNotContain("-Dsim.faults");
         }

@@ -32,7 +32,9 @@ class FaultDescriptionTest {
     @Test
     void no_generated_fault_is_shown_as_plan_text() {
         FaultLimits limits = FaultLimits.upTo(Duration.ofSeconds(10));
-        assertThat(LongStream.range(0, 100).boxed().flatMap(seed -> FaultMix.draw(seed, List.of(1, 2, 3), limits, 0).stream()))
+        assertThat(LongStream.range(0, 100)
+                        .boxed()
+                        .flatMap(seed -> FaultMix.draw(seed, List.of(1, 2, 3), limits, 0).stream()))
                 .hasSizeGreaterThan(100)
                 .allSatisfy(timed -> assertThat(describe(timed.fault())).doesNotContain("="));
     }
