@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static services.TestServers.PORT;
 import static services.TestServers.ping;
 
+import dev.ariadne.sim.harness.Client;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -29,6 +30,7 @@ class ClientsTest {
         sim.run();
         assertThat(finished).containsExactly("client3", "client2", "client1");
         assertThat(sim.call(() -> InetAddress.getLocalHost().getHostName())).isEqualTo("client4");
+        assertThat(sim.<Integer>call(client -> client.id())).isEqualTo(5);
     }
 
     @SimTest(seeds = 1)
@@ -51,6 +53,30 @@ class ClientsTest {
         sim.await("the server starts", ofSeconds(1), () -> echo.log().contains("starting"));
         sim.eventually(ofSeconds(60), () -> assertThat(echo.log()).contains("listening"));
         assertThat(sim.world().now() / 1e9).isBetween(3.0, 3.1);
+    }
+
+    @SimTest(seeds = 2)
+    void a_client_can_kill_and_start_a_server(Sim sim) {
+        Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT);
+        sim.client("writer", client -> {
+            ping("echo");
+            echo.powerOff();
+            assertThat(echo.exitStatus()).hasValue(137);
+            assertThat(echo.readBytes("data")).hasSize(1024);
+            echo.start();
+            client.retry(() -> ping("echo"));
+        });
+        sim.run();
+        assertThat(echo.readBytes("data")).hasSize(2048);
+    }
+
+    @SimTest(seeds = 1)
+    void a_log_reader_can_kill_the_server_that_prints(Sim sim) {
+        Machine echo = sim.server("echo", Echo.class);
+        echo.onPrint(line -> echo.kill());
+        sim.runFor(ofSeconds(5));
+        assertThat(echo.exitStatus()).hasValue(137);
+        assertThat(echo.log()).doesNotContain("listening");
     }
 
     static void stuck(Sim sim) {
@@ -83,7 +109,9 @@ class ClientsTest {
 
     @Test
     void retry_does_not_hide_a_failed_assertion() {
-        assertThat(runs.failure("assertsInRetry")).startsWith("Uncaught: writer").contains("expected: 2");
+        assertThat(runs.failure("assertsInRetry"))
+                .startsWith("Uncaught: writer")
+                .contains("expected: 2");
     }
 
     static void exits(Sim sim) {
@@ -94,6 +122,15 @@ class ClientsTest {
     @Test
     void a_client_that_exits_early_fails_the_run() {
         assertThat(runs.failure("exits")).endsWith("writer exited before its code returned.");
+    }
+
+    static void leaksClient(Sim sim) throws InterruptedException {
+        sim.<Client>call(client -> client).retry(() -> {});
+    }
+
+    @Test
+    void an_operation_outside_its_client_is_rejected() {
+        assertThat(runs.failure("leaksClient")).contains("must be called from the client's own code");
     }
 
     static void forgetsRun(Sim sim) {
@@ -120,7 +157,8 @@ class ClientsTest {
     @Test
     void a_wait_that_times_out_explains_itself() {
         assertThat(runs.failure("awaitsInVain"))
-                .contains("Timed out after 5 s waiting until a leader is elected.\necho is down, with exit status 137.");
+                .contains(
+                        "Timed out after 5 s waiting until a leader is elected.\necho is down, with exit status 137.");
         assertThat(runs.failure("assertsInVain"))
                 .contains("still failed after 5 s", "listening on 7000", "elected", "echo is running.");
     }

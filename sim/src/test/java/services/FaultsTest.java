@@ -82,7 +82,10 @@ class FaultsTest {
                 client.attempt(() -> ping("echo", 9, 100));
             }
         });
-        sim.run(Faults.of(PARTITION, RESET).during(ofSeconds(8)).every(ofMillis(100)).lasting(ofMillis(50)));
+        sim.run(Faults.of(PARTITION, RESET)
+                .during(ofSeconds(8))
+                .every(ofMillis(100))
+                .lasting(ofMillis(50)));
         assertThat(sim.faultCounts()).containsOnlyKeys("PARTITION", "RESET").doesNotContainValue(0L);
     }
 
@@ -102,7 +105,8 @@ class FaultsTest {
     @SimTest(seeds = 1)
     void a_kind_that_cannot_occur_is_an_error(Sim sim) {
         sim.server("echo", Echo.class);
-        assertThatThrownBy(() -> sim.run(Faults.of(RESET))).hasMessageContainingAll("RESET cannot occur", "two machines");
+        assertThatThrownBy(() -> sim.run(Faults.of(RESET)))
+                .hasMessageContainingAll("RESET cannot occur", "two machines");
         assertThatThrownBy(() -> sim.run(Faults.of(PARTITION_SHAPE))).hasMessageContaining("two servers");
         assertThatThrownBy(() -> sim.run(Faults.of(ISOLATION))).hasMessageContaining("Faults.targeting");
         assertThatThrownBy(() -> sim.run(Faults.of(LATE_START))).hasMessageContaining("Use CRASH");
@@ -132,9 +136,20 @@ class FaultsTest {
         assertThat(events).hasSize(2 * (int) count).startsWith("set").endsWith("clear");
     }
 
+    @SimTest(seeds = 2)
+    void a_custom_fault_can_start_a_client(Sim sim) {
+        Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT);
+        sim.run(Faults.of().plus("admin", server -> sim.clients(1, client -> ping(server.name()))));
+        assertThat(echo.readBytes("data"))
+                .isNotEmpty()
+                .hasSize(1024 * sim.faultCounts().get("admin").intValue());
+    }
+
     static void poisoned(Sim sim) {
         sim.server("echo", Echo.class).readyOnPort(PORT);
-        sim.run(Faults.of(CRASH, PAUSE).plus("poison", echo -> echo.write("poison", "")).every(ofSeconds(2)));
+        sim.run(Faults.of(CRASH, PAUSE)
+                .plus("poison", echo -> echo.write("poison", ""))
+                .every(ofSeconds(2)));
     }
 
     @Test
@@ -170,7 +185,8 @@ class FaultsTest {
             Sim replay = runs.plan(method, original.plan());
             assertThat(Runs.describe(original)).isEqualTo("passed");
             assertThat(replay.plan()).isEqualTo(original.plan());
-            assertThat(replay.world().trace().hash()).isEqualTo(original.world().trace().hash());
+            assertThat(replay.world().trace().hash())
+                    .isEqualTo(original.world().trace().hash());
             original.faultCounts().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
         }
         return counts;
@@ -179,15 +195,17 @@ class FaultsTest {
     /** Each seed has one kind. */
     static void oneKind(Sim sim) {
         Cluster echoes = sim.cluster("echo", 3, Echo.class).readyOnPort(PORT);
+        sim.clients(9, client -> ping("echo" + (1 + client.id() % 3))); // writes data for faults to corrupt
+        sim.run();
         sim.clients(2, client -> {
             while (client.faultsAreActive()) {
-                client.attempt(() -> ping("echo" + (client.id() + 1), 2, 500));
-                Thread.sleep(100);
+                client.attempt(() -> ping("echo" + (2 + client.id() % 2), 2, 500));
+                Thread.sleep(150);
             }
         });
         sim.run(Faults.of(POSSIBLE.get((int) sim.seed() % POSSIBLE.size()))
                 .targeting("leader", () -> echoes.machine(1))
-                .during(ofSeconds(6))
+                .during(ofSeconds(4))
                 .lasting(ofSeconds(1)));
     }
 

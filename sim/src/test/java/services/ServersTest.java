@@ -159,7 +159,8 @@ class ServersTest {
 
     @Test
     void a_server_that_must_stay_up_fails_the_run_when_it_exits() {
-        assertThat(runs.failure("exitsLater")).startsWith("Server exited: echo must stay up, but exited with status 3.");
+        assertThat(runs.failure("exitsLater"))
+                .startsWith("Server exited: echo must stay up, but exited with status 3.");
     }
 
     static void badSetup(Sim sim) {

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Small programs for the tests of servers and clients. */
 @SuppressWarnings("AddressSelection") // a machine has one address
@@ -43,6 +44,9 @@ final class TestServers {
             if (Files.exists(Path.of("poison"))) {
                 throw new IllegalStateException("the storage is corrupt");
             }
+            if (Files.exists(data)) {
+                Files.readAllBytes(data);
+            }
             Thread.sleep(3_000);
             InetAddress address = Boolean.getBoolean("loopback") ? InetAddress.getLoopbackAddress() : null;
             ServerSocket server = new ServerSocket(PORT, 50, address);
@@ -63,7 +67,10 @@ final class TestServers {
                 } else if (value == 2) {
                     ping("echo1");
                 }
-                Files.write(data, new byte[1024], StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+                byte[] record = new byte[1024];
+                ThreadLocalRandom.current().nextBytes(record);
+                Files.write(
+                        data, record, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
                 Files.readAllBytes(data);
                 client.getOutputStream().write(value);
             } catch (IOException e) {

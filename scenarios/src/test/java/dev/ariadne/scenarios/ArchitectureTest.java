@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The shape of the house: which module and package may know which, and what simulated code must not touch. */
@@ -253,7 +254,10 @@ class ArchitectureTest {
                 .check(all);
         noSimulatedExceptBlockingFiles()
                 .dependOnClassesThat(resideInAnyPackage("java.time..", "java.util.concurrent..", "java.security..")
-                        .and(describe("is no mere length of time", (JavaClass c) -> !c.isEquivalentTo(Duration.class))))
+                        .and(describe(
+                                "is neither Duration nor Callable",
+                                (JavaClass c) ->
+                                        !c.isEquivalentTo(Duration.class) && !c.isEquivalentTo(Callable.class))))
                 .check(all);
         noSimulated().callMethod(Math.class, "random").check(all);
     }

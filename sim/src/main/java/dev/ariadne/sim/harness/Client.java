@@ -1,11 +1,11 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,12 @@ public final class Client {
     @FunctionalInterface
     public interface Code {
         void run(Client client) throws Exception;
+    }
+
+    /** Blocking code that runs on a client's machine and returns a result. */
+    @FunctionalInterface
+    public interface Query<T extends @Nullable Object> {
+        T call(Client client) throws Exception;
     }
 
     Client(int id, Machine machine, BooleanSupplier faultsAreActive) {
@@ -57,6 +63,7 @@ public final class Client {
      * so that a loop does not use up all its operations during one outage. The operation may have taken effect although it failed.
      */
     public boolean attempt(Task operation) throws InterruptedException {
+        Services.checkOnMachine("Client.attempt and Client.retry");
         try {
             operation.run();
             succeeded++;
@@ -69,7 +76,7 @@ public final class Client {
             failed++;
             lastFailure = e;
             System.err.println("operation failed: " + e);
-            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            Services.sleep(pauseMillis);
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MAX_MILLIS);
             return false;
         }

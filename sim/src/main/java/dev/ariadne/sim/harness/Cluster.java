@@ -55,7 +55,11 @@ public final class Cluster {
 
     /** Returns the machine of the node with the given number, counted from 1. */
     public Machine machine(int index) {
-        checkArgument(index >= 1 && index <= machines.size(), "The nodes are numbered from 1 to %s, but the index is %s.", machines.size(), index);
+        checkArgument(
+                index >= 1 && index <= machines.size(),
+                "The nodes are numbered from 1 to %s, but the index is %s.",
+                machines.size(),
+                index);
         return machines.get(index - 1);
     }
 

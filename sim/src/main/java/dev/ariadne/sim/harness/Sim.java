@@ -12,9 +12,9 @@ import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.ProgramFiles;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Nemesis;
@@ -40,10 +40,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,10 +208,12 @@ public final class Sim {
 
     /** Adds a client, {@linkplain #run() runs} it without faults, and returns its result. Use it to prepare or read the servers' data. */
     public <T extends @Nullable Object> T call(Callable<T> code) {
-        List<T> result = new ArrayList<>();
-        workload.client(null, client -> result.add(code.call()), code);
-        run();
-        return result.get(0);
+        return workload.call(client -> code.call(), code);
+    }
+
+    /** {@linkplain #call(Callable) Calls} code that uses {@link Client} to retry operations. */
+    public <T extends @Nullable Object> T call(Client.Query<T> code) {
+        return workload.call(code, code);
     }
 
     /** Waits until all servers are ready, except those that the test has stopped. Call it between servers that must start in order. */
@@ -385,8 +387,8 @@ public final class Sim {
 
     FaultWindow openWindow(Faults faults, List<Machine> clients, BooleanSupplier clientsAreActive) {
         healed = false;
-        FaultWindow window = new FaultWindow(
-                world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
+        FaultWindow window =
+                new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
         if (given == null) {
             window.generateWhile(clientsAreActive);
         } else if (!begun) {
@@ -499,7 +501,9 @@ public final class Sim {
 
     /** @param condition null for none */
     private boolean advance(@Nullable BooleanSupplier condition, Duration time) {
-        checkState(!running, "Only the test method can advance simulated time. Code on a machine waits with Thread.sleep, and callbacks must not wait.");
+        checkState(
+                !running,
+                "Only the test method can advance simulated time. Code on a machine waits with Thread.sleep, and callbacks must not wait.");
         checkArgument(!time.isNegative(), "time cannot run backwards by %s", time);
         long wanted = Math.addExact(world.now(), time.toNanos());
         workload.startServers();

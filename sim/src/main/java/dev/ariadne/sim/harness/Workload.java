@@ -75,6 +75,13 @@ final class Workload {
         return machine;
     }
 
+    <T extends @Nullable Object> T call(Client.Query<T> query, Object testCode) {
+        List<T> result = new ArrayList<>();
+        client(null, client -> result.add(query.call(client)), testCode);
+        run(null);
+        return result.get(0);
+    }
+
     /** Starts the servers that were added since simulated time last passed. */
     void startServers() {
         unstartedServers.forEach(Services::startFirstTime);
@@ -139,8 +146,10 @@ final class Workload {
                 "Client did not finish",
                 names(late) + " did not finish within " + Waits.seconds(timeout) + since + "."
                         + Waits.states(machines)
-                        + (failure == null ? "" : "\nThe last operation of " + machines.get(0) + " failed with " + failure)
-                        + "\nA read without a timeout waits forever if its peer loses power." + TIMEOUT_REMEDY);
+                        + (failure == null
+                                ? "\nNote that a read without a timeout waits forever if its peer loses power."
+                                : "\nThe last operation of " + machines.get(0) + " failed with " + failure)
+                        + TIMEOUT_REMEDY);
     }
 
     private List<Client> unfinished() {
@@ -188,8 +197,11 @@ final class Workload {
     SortedMap<String, Long> operationCounts() {
         SortedMap<String, Long> counts = new TreeMap<>();
         counts.put("client requests", requests);
-        counts.put("completed operations", clients.stream().mapToLong(Client::succeeded).sum());
-        counts.put("failed operations", clients.stream().mapToLong(Client::failed).sum());
+        counts.put(
+                "completed operations",
+                clients.stream().mapToLong(Client::succeeded).sum());
+        counts.put(
+                "failed operations", clients.stream().mapToLong(Client::failed).sum());
         counts.values().removeIf(count -> count == 0);
         return counts;
     }

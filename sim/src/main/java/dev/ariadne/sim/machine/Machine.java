@@ -193,27 +193,33 @@ public final class Machine {
     /** Starts the program, unless it is running. */
     public void start() {
         checkState(body != null, "machine %s has nothing to run", name);
-        if (!isUp()) {
-            machines.supervisor().start(id);
-        }
+        ProcessControl.run(machines.world(), () -> {
+            if (!isUp()) {
+                machines.supervisor().start(id);
+            }
+        });
     }
 
     /** Begins a graceful shutdown, as SIGTERM does: shutdown hooks run. */
     public void stop() {
-        heldIncarnation = incarnation();
-        machines.supervisor().stop(id);
+        holdDown(() -> machines.supervisor().stop(id));
     }
 
     /** Kills the process, as SIGKILL does. Everything that it has written survives. */
     public void kill() {
-        heldIncarnation = incarnation();
-        machines.supervisor().crash(id, Crash.PROCESS_KILL);
+        holdDown(() -> machines.supervisor().crash(id, Crash.PROCESS_KILL));
     }
 
     /** Cuts the power: the process ends, and unsynced data may be lost. */
     public void powerOff() {
-        heldIncarnation = incarnation();
-        machines.supervisor().crash(id, Crash.POWER_FAILURE);
+        holdDown(() -> machines.supervisor().crash(id, Crash.POWER_FAILURE));
+    }
+
+    private void holdDown(Runnable end) {
+        ProcessControl.run(machines.world(), () -> {
+            heldIncarnation = incarnation();
+            end.run();
+        });
     }
 
     /** Drops all traffic to and from another machine until {@link #reconnect} is called. */

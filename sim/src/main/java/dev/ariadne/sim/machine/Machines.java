@@ -72,7 +72,8 @@ public final class Machines {
     }
 
     private int nextId() {
-        return 1 + supervisor.processes().stream().mapToInt(SimProcess::id).max().orElse(0);
+        return 1
+                + supervisor.processes().stream().mapToInt(SimProcess::id).max().orElse(0);
     }
 
     /**

@@ -23,8 +23,8 @@ interface Readiness {
             if (onPort.stream().anyMatch(endpoint -> !endpoint.address().isLoopback())) {
                 return null;
             } else if (!onPort.isEmpty()) {
-                return "it listens on port " + port + " only at " + onPort.get(0).address()
-                        + ", which other machines cannot reach. Bind it to 0.0.0.0";
+                return "it listens on port " + port + " only at "
+                        + onPort.get(0).address() + ", which other machines cannot reach. Bind it to 0.0.0.0";
             }
             List<Integer> others = all.stream().map(Endpoint::port).distinct().toList();
             return "it does not listen on port " + port + (others.isEmpty() ? "" : ", only on " + others);
@@ -42,7 +42,8 @@ interface Readiness {
 
         @Override
         public void printed(Machine machine, String line) {
-            if (matchedIncarnation != machine.incarnation() && pattern.matcher(line).find()) {
+            if (matchedIncarnation != machine.incarnation()
+                    && pattern.matcher(line).find()) {
                 matchedIncarnation = machine.incarnation();
             }
         }

@@ -77,7 +77,8 @@ final class Server {
         } else if (isAwaited && ++failedStarts >= STARTS_MAX) {
             return machine.name() + " cannot restart: it " + exit + ", " + STARTS_MAX + " times in a row.";
         }
-        machine.machines().warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
+        machine.machines()
+                .warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
         startLater(RESTART_NANOS);
         return null;
     }

@@ -1,6 +1,10 @@
 package dev.ariadne.sim.machine;
 
+import static com.google.common.base.Preconditions.checkState;
+
+import dev.ariadne.sim.hook.Guest;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the test harness access to the servers and clients on machines. This class is internal. */
@@ -60,6 +64,16 @@ public final class Services {
             machine.kill();
             machine.start();
         }
+    }
+
+    /** Rejects a call from a thread that is not on a machine, where it would use the real network and clock. */
+    public static void checkOnMachine(String calls) {
+        checkState(Guest.current() != null, "%s must be called from the client's own code.", calls);
+    }
+
+    /** Sleeps in simulated time. The agent does not rewrite Ariadne's own calls of {@code Thread.sleep}, so this goes through the JDK. */
+    public static void sleep(long millis) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(millis);
     }
 
     /** Returns a sentence about the state of a machine's process. */

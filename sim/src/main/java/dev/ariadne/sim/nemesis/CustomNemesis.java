@@ -33,9 +33,13 @@ final class CustomNemesis {
             return false;
         }
         CustomFault fault = defined.get(f.name());
-        checkArgument(fault != null, "The plan has the custom fault '%s', which the test does not define with Faults.plus.", f.name());
+        checkArgument(
+                fault != null,
+                "The plan has the custom fault '%s', which the test does not define with Faults.plus.",
+                f.name());
         Machine machine = machines.get(f.node());
-        checkArgument(machine != null, "The custom fault '%s' names node %s, which is not a machine.", f.name(), f.node());
+        checkArgument(
+                machine != null, "The custom fault '%s' names node %s, which is not a machine.", f.name(), f.node());
         Runnable ending = () -> fault.end().accept(machine);
         endings.add(ending);
         agenda.after(f.nanos(), () -> {

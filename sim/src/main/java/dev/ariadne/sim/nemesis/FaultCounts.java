@@ -28,8 +28,8 @@ final class FaultCounts {
 
     SortedMap<String, Long> byKind() {
         SortedMap<String, Long> counts = new TreeMap<>();
-        cases.forEach((kind, all) ->
-                counts.put(kind, all.stream().mapToLong(it -> it.effect().felt()).sum()));
+        cases.forEach((kind, all) -> counts.put(
+                kind, all.stream().mapToLong(it -> it.effect().felt()).sum()));
         return Collections.unmodifiableSortedMap(counts);
     }
 }

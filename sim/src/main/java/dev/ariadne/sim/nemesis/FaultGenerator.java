@@ -34,8 +34,12 @@ final class FaultGenerator {
     FaultGenerator(Faults faults, FaultScope scope) {
         this.faults = faults;
         this.scope = scope;
-        checkArgument(!faults.names().isEmpty(), "Faults.of has no fault kinds. Name some, or call sim.run() without faults.");
-        checkArgument(!scope.victims().isEmpty(), "There is no running server to inject faults into. Add one with sim.server.");
+        checkArgument(
+                !faults.names().isEmpty(),
+                "Faults.of has no fault kinds. Name some, or call sim.run() without faults.");
+        checkArgument(
+                !scope.victims().isEmpty(),
+                "There is no running server to inject faults into. Add one with sim.server.");
         for (FaultKind kind : faults.kinds()) {
             String obstacle = obstacle(kind);
             checkArgument(obstacle == null, "The fault kind %s cannot occur in this test: %s", kind, obstacle);
@@ -105,12 +109,17 @@ final class FaultGenerator {
         int first = any(scope.victims(), draws);
         List<Integer> others =
                 scope.servers().stream().filter(id -> id != first).toList();
-        int second = any(others.isEmpty() ? scope.all().stream().filter(id -> id != first).toList() : others, draws);
+        int second = any(
+                others.isEmpty()
+                        ? scope.all().stream().filter(id -> id != first).toList()
+                        : others,
+                draws);
         List<List<Integer>> sides = List.of(new ArrayList<>(List.of(first)), new ArrayList<>(List.of(second)));
         for (int id : scope.all()) {
             int side = draws.nextInt(scope.servers().contains(id) ? 2 : 4);
             if (id != first && id != second && side < 2) {
-                boolean mayBeCutOff = scope.victims().contains(id) || scope.clients().contains(id);
+                boolean mayBeCutOff =
+                        scope.victims().contains(id) || scope.clients().contains(id);
                 sides.get(mayBeCutOff ? side : 1).add(id);
             }
         }
@@ -127,7 +136,8 @@ final class FaultGenerator {
 
     private static List<TimedFault> crashes(List<Integer> nodes, Crash kind, long at, long stepNanos, long downNanos) {
         return Stream.iterate(0, index -> index < nodes.size(), index -> index + 1)
-                .map(index -> new TimedFault(at + index * stepNanos, new Fault.Crash(nodes.get(index), kind, downNanos)))
+                .map(index ->
+                        new TimedFault(at + index * stepNanos, new Fault.Crash(nodes.get(index), kind, downNanos)))
                 .toList();
     }
 

@@ -117,7 +117,8 @@ public final class FaultWindow {
             Collections.swap(rotation, i, draws.nextInt(i + 1));
         }
         if (faults.isSwarm()) {
-            rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size()).clear();
+            rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size())
+                    .clear();
         }
         Duration interval = faults.interval();
         if (interval != null) {

@@ -121,7 +121,8 @@ public final class Faults {
     }
 
     private static Duration positive(String method, Duration time) {
-        checkArgument(time.compareTo(Duration.ofMillis(1)) >= 0, "Faults.%s needs at least 1 ms, but got %s", method, time);
+        checkArgument(
+                time.compareTo(Duration.ofMillis(1)) >= 0, "Faults.%s needs at least 1 ms, but got %s", method, time);
         checkArgument(time.toDays() < 365, "Faults.%s needs less than a year, but got %s", method, time);
         return time;
     }

@@ -107,7 +107,10 @@ final class ProcessForms {
             new Form<>(
                     "custom",
                     Fault.Custom.class,
-                    f -> new FaultFields().put("name", f.name()).put("node", f.node()).put("for", f.nanos()),
+                    f -> new FaultFields()
+                            .put("name", f.name())
+                            .put("node", f.node())
+                            .put("for", f.nanos()),
                     in -> new Fault.Custom(in.word("name"), in.number("node"), in.nanos("for"))));
 
     private ProcessForms() {}

@@ -41,7 +41,8 @@ class FirstStepsTest {
                 .violation();
         assertThat(violation).isNotNull();
         assertThat(violation.detail())
-                .isEqualTo("The fault window ends at 2000 ms, but simulated time is already 5000 ms. upTo() takes an absolute time.");
+                .isEqualTo(
+                        "The fault window ends at 2000 ms, but simulated time is already 5000 ms. upTo() takes an absolute time.");
     }
 
     @Test
