@@ -1,49 +1,28 @@
 package notes;
 
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
+import static dev.ariadne.sim.nemesis.FaultKind.RESET;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.FaultKind;
-import dev.ariadne.sim.nemesis.FaultLimits;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
+import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
+import java.util.stream.IntStream;
 
-@SuppressWarnings("AddressSelection") // a machine has one address
 class NoteServerTest {
-    private final List<String> kept = new ArrayList<>();
-
     @SimTest(seeds = 50)
-    void what_was_kept_is_there(Sim sim) {
-        Machine server = sim.machine("server");
-        server.main(NoteServer.class.getName());
-        sim.machine("client").run(this::write);
-        sim.faults(FaultLimits.upTo(10_000_000_000L).only(FaultKind.CRASH, FaultKind.POWER_LOSS, FaultKind.RESET));
-        sim.runFor(Duration.ofSeconds(10));
-        sim.heal();
-        List<String> notes = server.read("notes.txt").lines().toList();
-        sim.always("nothing is lost", notes.containsAll(kept), () -> kept + " were kept, there are " + notes);
-    }
-
-    private void write() throws InterruptedException {
-        for (int i = 0; i < 100; i++) {
-            try (Socket server = new Socket("server", 7000)) {
-                server.setSoTimeout(500);
-                new PrintWriter(server.getOutputStream(), true, StandardCharsets.UTF_8).println("note " + i);
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
-                if (("kept note " + i).equals(in.readLine())) {
-                    kept.add("note " + i);
-                }
-            } catch (IOException e) {
-                Thread.sleep(100); // it is down; the next note may have more luck
+    void acknowledged_notes_survive_faults(Sim sim) {
+        Machine server = sim.server("server", NoteServer.class).readyOnPort(7000);
+        List<String> notes = IntStream.range(0, 100).mapToObj(i -> "note " + i).toList();
+        sim.client("writer", client -> {
+            for (String note : notes) {
+                client.retry(() -> new NoteClient("server", 7000).add(note)); // until it is acknowledged
             }
-        }
+        });
+        sim.run(Faults.of(CRASH, POWER_LOSS, RESET));
+        assertThat(server.read("notes.txt").lines()).containsAll(notes);
     }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The project template has the service and the test of this package, but for the line that makes the test green. */
+/** Checks that the template equals this package, except for the line that fixes its bug, and that the docs show real code. */
 class TemplateTest {
-    private static final String CURE = "                    notes.getFD().sync();\n";
+    private static final String FIX = "                    notes.getFD().sync();\n";
 
     private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```\n");
 
@@ -20,14 +20,16 @@ class TemplateTest {
     @Test
     void its_service_lacks_one_line() throws IOException {
         String ours = code("sim/src/test/java/notes/NoteServer.java");
-        assertThat(ours).contains(CURE);
-        assertThat(code("template/src/main/java/notes/NoteServer.java")).isEqualTo(ours.replace(CURE, ""));
+        assertThat(ours).contains(FIX);
+        assertThat(code("template/src/main/java/notes/NoteServer.java")).isEqualTo(ours.replace(FIX, ""));
     }
 
     @Test
     void its_test_is_ours() throws IOException {
         assertThat(code("template/src/test/java/notes/NoteServerTest.java"))
                 .isEqualTo(code("sim/src/test/java/notes/NoteServerTest.java"));
+        assertThat(code("template/src/main/java/notes/NoteClient.java"))
+                .isEqualTo(code("sim/src/test/java/notes/NoteClient.java"));
     }
 
     @Test
@@ -45,12 +47,23 @@ class TemplateTest {
         }
     }
 
+    @Test
+    void the_cluster_guide_shows_the_code_of_the_examples() throws IOException {
+        Path examples = top.resolve("docs/examples/src/test/java/examples");
+        String code = unspaced(Files.readString(examples.resolve("RatisTest.java"))
+                + Files.readString(examples.resolve("KafkaTest.java")));
+        assertThat(JAVA.matcher(Files.readString(top.resolve("docs/clusters.md")))
+                        .results())
+                .hasSize(3)
+                .allSatisfy(block -> assertThat(code).contains(unspaced(block.group(1))));
+    }
+
     private static String unspaced(String code) {
         return code.replaceAll("\\s", "");
     }
 
     private String code(String file) throws IOException {
         String text = Files.readString(top.resolve(file));
-        return text.substring(text.indexOf("class Note"));
+        return text.substring(Math.max(text.indexOf("class Note"), text.indexOf("record Note")));
     }
 }

@@ -10,8 +10,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keeps notes in a file, a line for each, and says so. It says so before the disk has them, which the test sees when the power fails; it is right
- * with one more line after {@code notes.write}:
+ * Appends each note to a file and acknowledges it. The bug is that it acknowledges a note before the note is on the disk. To fix the bug, add this
+ * line after {@code notes.write}:
  *
  * <pre>notes.getFD().sync();</pre>
  */

@@ -45,6 +45,7 @@ class DocumentedBlocksTest {
     private static final List<Runner> RUNNERS = Stream.of("""
                     README.md | <dependency> | MainTest
                     README.md | @SimTest | TemplateTest
+                    README.md | Assertion failed | example
                     README.md | mvn test | .ci/run
                     README.md | mvn install | .ci/template
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
@@ -63,6 +64,8 @@ class DocumentedBlocksTest {
                     checking.md | History | ShownExamplesTest
                     checking.md | (require | ShownExamplesTest
                     checking.md | mvn test | FuzzTest
+                    clusters.md | .ci/examples | .ci/run
+                    clusters.md |  | TemplateTest
                     compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest

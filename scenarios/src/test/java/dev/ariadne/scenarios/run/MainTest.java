@@ -59,6 +59,7 @@ class MainTest {
                 "template/pom.xml",
                 "template/build.gradle.kts",
                 "docs/install.md",
+                "docs/examples/pom.xml",
                 "docs/tutorial/pom.xml"
             })
     void everything_names_the_version_that_the_program_has(String file) throws IOException {
