@@ -3,9 +3,9 @@ info:
   title: The replicated key-value store of Ariadne
   version: "1"
   description: |
-    Any node takes any request, and HEAD wherever there is GET. Keys and values are bytes; in a path and in a query a key is percent-encoded, in JSON as well, and values in JSON are in
-    Base64. A read is linearizable unless it says otherwise. Examples, each executed by a test, are in http.md; what is outside of /v1/ is that of etcd's
-    raftexample, see raftexample.md.
+    Every node accepts every request, and every GET route also supports HEAD. Keys and values are byte strings. Keys are
+    percent-encoded in paths, queries and JSON. Values in JSON are Base64-encoded. Reads are linearizable by default.
+    See http.md for tested examples, and raftexample.md for the routes that are compatible with etcd's raftexample.
 servers:
   - url: http://127.0.0.1:9121
 security:
@@ -16,7 +16,7 @@ paths:
     parameters:
       - $ref: '#/components/parameters/key'
     get:
-      summary: Reads a value.
+      summary: Read a value.
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/keyElsewhere'
@@ -37,7 +37,7 @@ paths:
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
     put:
-      summary: Sets a value; 204 once that is committed and applied.
+      summary: Set a value. Returns 204 once the write is committed and applied.
       parameters:
         - $ref: '#/components/parameters/absent'
         - $ref: '#/components/parameters/expect'
@@ -55,7 +55,7 @@ paths:
               maxLength: 1048576
       responses:
         "204":
-          description: The value is set.
+          description: The value was set.
           headers:
             Revision:
               $ref: '#/components/headers/Revision'
@@ -67,14 +67,14 @@ paths:
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
     delete:
-      summary: Removes a key; 204 once that is committed and applied.
+      summary: Delete a key. Returns 204 once the deletion is committed and applied.
       parameters:
         - $ref: '#/components/parameters/revision'
         - $ref: '#/components/parameters/session'
         - $ref: '#/components/parameters/sequence'
         - $ref: '#/components/parameters/keyElsewhere'
       responses:
-        "204": {description: 'There was a value, and it is removed.'}
+        "204": {description: The key existed and was deleted.}
         "400": {$ref: '#/components/responses/Error'}
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
@@ -84,7 +84,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/kv:
     get:
-      summary: Reads the pairs under a prefix, in ascending order of their keys, a page at a time and each page as of one moment.
+      summary: List the key-value pairs with a prefix, in ascending key order. Each page is a consistent snapshot.
       parameters:
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/afterKey'
@@ -92,25 +92,25 @@ paths:
         - $ref: '#/components/parameters/consistency'
       responses:
         "200":
-          description: A page. It ends at its limit, or where it holds 1 MiB.
+          description: One page. It ends after limit pairs or at 1 MiB of keys and values.
           content:
             application/json:
               schema:
                 type: object
                 required: [revision, pairs, next]
                 properties:
-                  revision: {type: integer, format: int64, description: The moment; a watch after it misses nothing that is not here.}
+                  revision: {type: integer, format: int64, description: The revision at which the page was read. A watch after this revision returns every later change.}
                   pairs:
                     type: array
                     items: {$ref: '#/components/schemas/Pair'}
-                  next: {type: string, nullable: true, description: 'What the next page comes after; null if this is the last.'}
+                  next: {type: string, nullable: true, description: 'The value of the after parameter for the next page, or null on the last page.'}
         "400": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
   /v1/watch:
     get:
-      summary: Waits for changes under a prefix after a revision, and reads them in order, none left out.
+      summary: Wait for changes to keys with a prefix after a revision, and return them in order without gaps.
       parameters:
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/afterRevision'
@@ -118,14 +118,14 @@ paths:
         - $ref: '#/components/parameters/wait'
       responses:
         "200":
-          description: The changes, or none if there was none in time.
+          description: The changes. The list is empty if the wait timed out.
           content:
             application/json:
               schema:
                 type: object
                 required: [revision, changes]
                 properties:
-                  revision: {type: integer, format: int64, description: After which to ask for more.}
+                  revision: {type: integer, format: int64, description: The value of the after parameter for the next watch request.}
                   changes:
                     type: array
                     items: {$ref: '#/components/schemas/Change'}
@@ -136,10 +136,10 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/sessions:
     post:
-      summary: Opens a session, in which an update with a sequence number takes effect once, however often it is asked for.
+      summary: Open a session. Within a session, an update takes effect at most once per sequence number, even if it is retried.
       responses:
         "200":
-          description: The name of the session.
+          description: The session ID.
           content:
             application/json:
               schema:
@@ -152,7 +152,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/members:
     get:
-      summary: Says who takes part and who leads, as far as this node knows.
+      summary: List the members and the leader, as known to this node.
       responses:
         "200":
           description: The members.
@@ -163,7 +163,7 @@ paths:
                 required: [leader, joint, members]
                 properties:
                   leader: {type: integer, nullable: true}
-                  joint: {type: boolean, description: Whether the membership is changing through a joint configuration.}
+                  joint: {type: boolean, description: Whether the cluster is in a joint configuration.}
                   members:
                     type: array
                     items: {$ref: '#/components/schemas/Member'}
@@ -173,26 +173,26 @@ paths:
     parameters:
       - $ref: '#/components/parameters/id'
     put:
-      summary: Adds a node, or says where a member listens from now on.
-      description: A new node learns first. It gets a vote as soon as it has caught up, unless it is to be a learner.
+      summary: Add a node, or change the address of an existing member.
+      description: A new node starts as a learner. It becomes a voter once it has caught up, unless the learner parameter is set.
       parameters:
         - $ref: '#/components/parameters/learner'
       requestBody:
         required: true
         content:
           text/plain:
-            schema: {type: string, example: 'http://127.0.0.1:9024', description: Where it listens for other nodes.}
+            schema: {type: string, example: 'http://127.0.0.1:9024', description: The address at which the node listens for other nodes.}
       responses:
-        "204": {description: It is a member.}
+        "204": {description: The node is a member.}
         "400": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
     delete:
-      summary: Removes a node, which then ends.
+      summary: Remove a node from the cluster. The removed node exits.
       responses:
-        "204": {description: It is no member any more.}
+        "204": {description: The node is no longer a member.}
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
@@ -202,10 +202,10 @@ paths:
     parameters:
       - $ref: '#/components/parameters/id'
     post:
-      summary: Gives a learner a vote, if it has caught up.
-      description: 409 says how far it has come. It has caught up when it takes what comes, and lags by no more than 1,000 entries.
+      summary: Promote a learner to voter if it has caught up.
+      description: A learner has caught up if it accepts new entries and lags by at most 1,000 entries. Otherwise the response is 409 and reports its progress.
       responses:
-        "204": {description: It has a vote.}
+        "204": {description: The node is a voter.}
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
@@ -215,17 +215,17 @@ paths:
     parameters:
       - $ref: '#/components/parameters/id'
     post:
-      summary: Asks the leader to hand over to this voter.
+      summary: Transfer leadership to this voter.
       responses:
-        "204": {description: 'The leader has been told; it hands over once the other has caught up, or gives up after an election timeout.'}
+        "204": {description: 'The transfer has started. The leader completes it once the target has caught up, or aborts it after an election timeout.'}
         "409": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
   /v1/snapshot:
     get:
-      summary: A backup of the whole store, as of one moment, with all that was acknowledged before it was asked for.
-      description: The form is checksummed, and complete if it ends as it says; ./ariadne restore reads it. Two at a time at a node.
+      summary: Download a consistent backup of the whole store. It contains every write acknowledged before the request.
+      description: The format has checksums and allows a truncated download to be detected. ./ariadne restore reads it. A node serves at most two downloads at a time.
       responses:
         "200":
           description: The backup.
@@ -239,7 +239,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/status:
     get:
-      summary: Says where this node stands.
+      summary: Get the Raft status of this node.
       responses:
         "200":
           description: The status.
@@ -253,18 +253,18 @@ paths:
                   role: {type: string, enum: [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER]}
                   term: {type: integer, format: int64}
                   leader: {type: integer, nullable: true}
-                  commit: {type: integer, format: int64, description: The last entry known to be committed.}
-                  applied: {type: integer, format: int64, description: The last entry applied.}
+                  commit: {type: integer, format: int64, description: The index of the last entry known to be committed.}
+                  applied: {type: integer, format: int64, description: The index of the last applied entry.}
                   diskFull: {type: boolean}
                   dropped:
                     type: object
-                    description: How many messages between nodes were dropped so far, and why.
+                    description: The number of dropped messages between nodes, by reason.
                     additionalProperties: {type: integer, format: int64}
         "503": {$ref: '#/components/responses/NotDone'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:
     post:
-      summary: Takes a request of the Java client, in the store's own encoding, for this node alone.
+      summary: Execute one request of the Java client, in the binary encoding of the store. The node does not forward it to the leader.
       requestBody:
         required: true
         content:
@@ -272,7 +272,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         "200":
-          description: The reply, in the store's own encoding.
+          description: The reply, in the binary encoding of the store.
           content:
             application/octet-stream:
               schema: {type: string, format: binary}
@@ -280,7 +280,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/batch:
     post:
-      summary: Takes up to 256 updates and gets of the Java client, in the store's own encoding, for this node alone.
+      summary: Execute up to 256 updates and gets of the Java client, in the binary encoding of the store. The node does not forward them.
       requestBody:
         required: true
         content:
@@ -288,7 +288,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         "200":
-          description: A reply for each, in their order and in the store's own encoding.
+          description: One reply per request, in request order and in the binary encoding of the store.
           content:
             application/octet-stream:
               schema: {type: string, format: binary}
@@ -296,22 +296,22 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /health:
     get:
-      summary: Whether this node lives; it answers, and neither its disk nor its machine has failed.
+      summary: Liveness check. The node is healthy if it responds and neither its disk nor its state machine has failed.
       responses:
-        "200": {description: 'It does; a disk that is full has not failed.'}
-        "503": {description: 'It does not; the body is a line that says why.'}
+        "200": {description: The node is healthy. A full disk does not count as a failure.}
+        "503": {description: The node is unhealthy. The body gives the reason in one line.}
   /ready:
     get:
-      summary: Whether this node can be of use; it knows a leader and has applied nearly all that it knows to be committed.
+      summary: Readiness check. The node is ready if it knows a leader and has applied nearly all entries known to be committed.
       responses:
-        "200": {description: It can.}
-        "503": {description: 'It cannot now; the body is a line that says why.'}
+        "200": {description: The node is ready.}
+        "503": {description: The node is not ready. The body gives the reason in one line.}
   /metrics:
     get:
-      summary: For Prometheus.
+      summary: Get Prometheus metrics.
       responses:
         "200":
-          description: Metrics in the text format.
+          description: Metrics in the Prometheus text format.
           content:
             text/plain:
               schema: {type: string}
@@ -320,19 +320,20 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Where nodes ask for one, see security.md. Who shows none gets 401, who shows one that is not enough 403.
+      description: Required if the node is configured with tokens; see security.md. A missing or invalid token gets 401, and an insufficient one 403.
   parameters:
     key:
       name: key
       in: path
       required: true
-      description: Any bytes, 4 KiB at most, percent-encoded, slashes as well; or nothing, and the parameter of this name.
+      description: The key, percent-encoded including its slashes, at most 4 KiB. Leave it empty if you pass the key query parameter.
       schema: {type: string}
     keyElsewhere:
       name: key
       in: query
       description: |
-        The key, if the path ends before it (/v1/kv/?key=..): clients and proxies take one or two dots at the end of a path for a step to elsewhere.
+        The key, if the path does not contain it (/v1/kv/?key=..). Use this form for keys that clients and proxies
+        would normalize as the dot segments "." and "..".
       schema: {type: string}
     id:
       name: id
@@ -343,49 +344,49 @@ components:
       name: consistency
       in: query
       description: |
-        With lease, the leader answers without asking the others as long as they have lately promised to follow no one else; it is linearizable
-        if clocks run alike to within a tenth. With stale, this node answers with what it has applied.
+        With lease, the leader skips the quorum check while it holds a lease. Such a read is linearizable if clock
+        rates differ by less than 10%. With stale, this node returns the state that it has applied locally.
       schema: {type: string, enum: [linearizable, lease, stale], default: linearizable}
     absent:
       name: absent
       in: query
-      description: Only if there is no such key. One condition at most.
+      description: Write only if the key does not exist. A request can have at most one condition.
       allowEmptyValue: true
       schema: {type: string}
     expect:
       name: expect
       in: query
-      description: Only if the key has this value, percent-encoded.
+      description: Write only if the key has this value (percent-encoded).
       schema: {type: string}
     revision:
       name: revision
       in: query
-      description: Only if the key has this revision; 0 is that of an absent key.
+      description: Write only if the key has this revision. An absent key has revision 0.
       schema: {type: integer, format: int64, minimum: 0}
     session:
       name: session
       in: query
-      description: Comes with a sequence.
+      description: The session ID. Requires the sequence parameter.
       schema: {type: integer, format: int64, minimum: 1}
     sequence:
       name: sequence
       in: query
-      description: Rises with every update of the session; the same again is the same update again.
+      description: Must increase with every update in the session. Repeating a number marks the request as a retry.
       schema: {type: integer, format: int64, minimum: 1}
     prefix:
       name: prefix
       in: query
-      description: What keys begin with, percent-encoded; all keys if it is not given.
+      description: The key prefix, percent-encoded. By default, all keys match.
       schema: {type: string}
     afterKey:
       name: after
       in: query
-      description: The next of the page before.
+      description: The next field of the previous page.
       schema: {type: string}
     afterRevision:
       name: after
       in: query
-      description: Only later changes.
+      description: Return only changes after this revision.
       schema: {type: integer, format: int64, minimum: 0, default: 0}
     limit:
       name: limit
@@ -394,29 +395,29 @@ components:
     wait:
       name: wait
       in: query
-      description: Seconds to wait for the first change. An answer comes after 55 at the latest, before proxies give up.
+      description: Seconds to wait for the first change. The node responds after at most 55 seconds, before common proxies time out.
       schema: {type: integer, minimum: 0, maximum: 60, default: 30}
     learner:
       name: learner
       in: query
-      description: Without a vote.
+      description: Keep the new node as a learner, without a vote.
       allowEmptyValue: true
       schema: {type: string}
   headers:
     Revision:
-      description: The revision of the key. It rises with every change of the store, and is the same at all nodes.
+      description: The revision of the key. Revisions increase with every change to the store and are the same on all nodes.
       schema: {type: integer, format: int64}
   responses:
     Error:
-      description: Not done, or not known to be; the error says which, and the message what to do.
+      description: The request failed or its outcome is unknown. The error field distinguishes the two, and the message gives details.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
     NotDone:
-      description: Certainly without effect.
+      description: The request definitely had no effect.
       headers:
         Retry-After:
-          description: Seconds after which to ask again.
+          description: Seconds to wait before retrying.
           schema: {type: integer}
       content:
         application/json:
@@ -442,7 +443,7 @@ components:
       required: [key, value, revision]
       properties:
         key: {type: string, description: Percent-encoded.}
-        value: {type: string, format: byte, nullable: true, description: Null if the key was removed.}
+        value: {type: string, format: byte, nullable: true, description: Null if the key was deleted.}
         revision: {type: integer, format: int64}
     Member:
       type: object
@@ -451,4 +452,4 @@ components:
         id: {type: integer}
         role: {type: string, enum: [voter, learner]}
         address: {type: string, nullable: true}
-        joined: {type: boolean, description: Whether it has said which disk it has.}
+        joined: {type: boolean, description: Whether the node has registered the incarnation (identity) of its data directory with the cluster.}
