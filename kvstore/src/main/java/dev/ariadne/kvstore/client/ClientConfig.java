@@ -24,11 +24,11 @@ public record ClientConfig(
         boolean readsAnywhere) {
     public ClientConfig {
         nodes = List.copyOf(nodes);
-        checkArgument(!nodes.isEmpty(), "a client needs a node to ask");
-        checkArgument(operationNanos > 0 && attemptNanos > 0, "times to wait must be positive");
+        checkArgument(!nodes.isEmpty(), "the list of nodes must not be empty");
+        checkArgument(operationNanos > 0 && attemptNanos > 0, "operationNanos and attemptNanos must be positive");
         checkArgument(
                 0 < backoffNanosMin && backoffNanosMin <= backoffNanosMax,
-                "backoff from %s to %s ns",
+                "the backoff must satisfy 0 < min <= max, but min is %s ns and max is %s ns",
                 backoffNanosMin,
                 backoffNanosMax);
     }

@@ -108,8 +108,8 @@ public final class KvClient {
 
     /** From now on asks these instead of those it was configured with, since the cluster has changed. Between operations. */
     public void follow(List<NodeId> members) {
-        checkState(call == null, "an operation is under way");
-        checkArgument(!members.isEmpty(), "a client needs a node to ask");
+        checkState(call == null, "another operation is in progress");
+        checkArgument(!members.isEmpty(), "the list of nodes must not be empty");
         nodes = List.copyOf(members);
         if (!nodes.contains(leader)) {
             leader = anyNode();
@@ -128,8 +128,8 @@ public final class KvClient {
 
     /** Begins an operation, which may take so long; the one before must have finished. */
     public Optional<Action> start(long now, Operation operation, long nanosMax) {
-        checkArgument(nanosMax > 0, "no time for an operation: %s ns", nanosMax);
-        checkState(call == null, "an operation is under way");
+        checkArgument(nanosMax > 0, "the operation timeout must be positive, not %s ns", nanosMax);
+        checkState(call == null, "another operation is in progress");
         boolean isAnywhere =
                 operation instanceof KvOperation.Read read && (config.readsAnywhere() || !read.isLinearizable());
         Call started =

@@ -108,7 +108,7 @@ final class AccessControl {
         HttpAnswer denial = denial(needed(method, target), right);
         return denial == null || denial.status() == 403 || token(authorization) == null
                 ? denial
-                : HttpAnswer.line(401, "the token is none that is known here")
+                : HttpAnswer.line(401, "invalid bearer token")
                         .with("WWW-Authenticate", CHALLENGE + ", error=\"invalid_token\"");
     }
 
@@ -118,8 +118,8 @@ final class AccessControl {
             return null;
         }
         return right == Right.USE
-                ? HttpAnswer.line(403, "this is for administrators: show a token or a certificate of one")
-                : HttpAnswer.line(401, "a token is needed: Authorization: Bearer TOKEN")
+                ? HttpAnswer.line(403, "this request requires an administrator's token or certificate")
+                : HttpAnswer.line(401, "a token is required: Authorization: Bearer TOKEN")
                         .with("WWW-Authenticate", CHALLENGE);
     }
 

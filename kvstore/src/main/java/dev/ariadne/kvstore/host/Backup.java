@@ -47,12 +47,12 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
             contents.verify();
             KvState state = KvState.read(contents.pieces());
             if (state.applied() != contents.meta().index()) {
-                throw new CodecException("it ends at entry " + state.applied() + ", not "
+                throw new CodecException("its state ends at entry " + state.applied() + ", but its header says "
                         + contents.meta().last());
             }
             return new Backup(file, contents.clusterId(), contents.meta(), state);
         } catch (CodecException | UncheckedIOException e) {
-            throw new IOException(file + " is no backup of a store: " + e.getMessage(), e);
+            throw new IOException(file + " is not a valid backup: " + e.getMessage(), e);
         }
     }
 
@@ -69,7 +69,7 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
             Image image = Recovered.inspect(disk);
             KvState state = NewCluster.state(disk, image, image.last().index(), sessionsMax);
             if (state.applied() == 0) {
-                throw new IOException(directory + " is that of a node that has joined no cluster yet");
+                throw new IOException(directory + " belongs to a node that has not joined a cluster yet");
             }
             Snapshot last = new Snapshot(
                     image.last(),
@@ -129,7 +129,7 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
     private static Path parent(Path file) {
         Path parent = file.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new IllegalArgumentException(file + " is no file");
+            throw new IllegalArgumentException(file + " is not a file");
         }
         return parent;
     }

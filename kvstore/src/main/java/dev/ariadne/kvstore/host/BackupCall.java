@@ -49,7 +49,7 @@ public final class BackupCall {
      */
     public Backup into(Path file) throws IOException {
         if (Files.exists(file)) {
-            throw new IOException(file + " is there already");
+            throw new IOException(file + " already exists");
         }
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
@@ -70,16 +70,16 @@ public final class BackupCall {
             response = http.send(request, BodyHandlers.ofInputStream());
         } catch (IOException e) {
             throw new IOException(
-                    "no node answers at " + node + ": "
+                    "cannot reach a node at " + node + ": "
                             + (e.getMessage() == null ? "connection refused" : e.getMessage()),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("it was interrupted", e);
+            throw new IOException("the backup download was interrupted", e);
         }
         try (InputStream body = response.body()) {
             if (response.statusCode() != 200) {
-                throw new IOException("node at " + node + " answers " + response.statusCode() + ": "
+                throw new IOException("node at " + node + " returned " + response.statusCode() + ": "
                         + new String(body.readNBytes(1000), StandardCharsets.UTF_8).strip());
             }
             Files.copy(body, to, StandardCopyOption.REPLACE_EXISTING);

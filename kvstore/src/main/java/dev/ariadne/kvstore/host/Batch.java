@@ -36,7 +36,7 @@ final class Batch {
         ByteReader in = new ByteReader(batch.toByteArray());
         int size = in.count("size", Integer.BYTES);
         if (size > SIZE_MAX) {
-            throw new CodecException("it has " + size + " parts; send " + SIZE_MAX + " at most");
+            throw new CodecException("the batch has " + size + " parts, but the limit is " + SIZE_MAX);
         }
         List<Bytes> forms = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {

@@ -38,13 +38,13 @@ final class BatchApi {
                 KvRequest request = KvCodec.decodeRequest(form);
                 checkArgument(
                         Batch.takes(request.body()),
-                        "request %s of the batch is no update or get; send it to %s",
+                        "request %s of the batch is not an update or a get; send it to %s",
                         requests.size() + 1,
                         V1Api.RPC);
                 requests.add(request);
             }
         } catch (CodecException e) {
-            throw new IllegalArgumentException("the body is no batch of requests: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the body is not a valid batch of requests: " + e.getMessage(), e);
         }
         return requests;
     }

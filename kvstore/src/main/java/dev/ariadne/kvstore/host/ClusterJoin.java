@@ -59,15 +59,14 @@ final class ClusterJoin {
         for (Map.Entry<Address, Roster> answer : discovery.answers().entrySet()) {
             Identity there = answer.getValue().from();
             if (there.clusterId() != config.firstClusterId()) {
-                throw new IOException("at " + answer.getKey() + " there is node " + there.nodeId()
-                        + " of a cluster that was not begun with these addresses; to join it, use --join");
+                throw new IOException("node " + there.nodeId() + " at " + answer.getKey() + " belongs to a cluster that was created with different addresses; use --join to join that cluster");
             }
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
             if (known == null || known.incarnation() != 0) {
                 throw new IOException(config.data() + " is empty, but node " + config.id()
                         + (known == null ? " was removed from" : " has been part of") + " the cluster. " + again()
-                        + ". To begin another cluster with these addresses, first stop node " + there.nodeId() + " at "
-                        + answer.getKey() + ", which is of an earlier one, and keep its directory elsewhere");
+                        + ". To create a new cluster with these addresses, first stop node " + there.nodeId() + " at "
+                        + answer.getKey() + ", which belongs to the earlier cluster, and move its directory away");
             }
         }
     }
@@ -92,7 +91,7 @@ final class ClusterJoin {
             }
         }
         throw new IOException(
-                "node " + config.id() + " cannot join: the cluster has no leader now that answers; " + last);
+                "node " + config.id() + " cannot join: no leader responded in time; last outcome: " + last);
     }
 
     /** A change of nothing but what is known of a member. */
@@ -106,7 +105,7 @@ final class ClusterJoin {
     private Roster newest(Discovery discovery) throws IOException {
         return discovery
                 .newest()
-                .orElseThrow(() -> new IOException("node " + config.id() + " cannot join: no member answers; "
+                .orElseThrow(() -> new IOException("node " + config.id() + " cannot join: no member responded; "
                         + String.join("; ", discovery.silences())));
     }
 
@@ -142,13 +141,13 @@ final class ClusterJoin {
     private Contact contact(Identity self, Discovery discovery, Roster newest) throws IOException {
         for (Roster roster : discovery.answers().values()) {
             if (roster.from().clusterId() != self.clusterId()) {
-                throw new IOException("node " + config.id() + " is of cluster " + self.clusterId() + ", but there is "
+                throw new IOException("node " + config.id() + " belongs to cluster " + self.clusterId() + ", but a node of another cluster responded: "
                         + roster.from());
             }
         }
         Contact contact = newest.membership().addresses().get(config.nodeId());
         if (contact == null) {
-            throw new IOException("node " + config.id() + " is no member yet; add it first: curl -L " + url(discovery)
+            throw new IOException("node " + config.id() + " is not a member yet; add it first: curl -L " + url(discovery)
                     + " -XPOST -d http://" + config.listen());
         }
         if (!config.isAt(contact.address())) {
@@ -156,7 +155,7 @@ final class ClusterJoin {
                     + config.listen());
         }
         if (contact.incarnation() != 0 && contact.incarnation() != self.incarnation()) {
-            throw new IOException("node " + config.id() + " has joined before, with another disk than " + config.data()
+            throw new IOException("node " + config.id() + " previously joined with a different disk than " + config.data()
                     + ". " + again());
         }
         return contact;
@@ -168,8 +167,8 @@ final class ClusterJoin {
     }
 
     private String again() {
-        return "What it promised is lost with that disk: remove it (DELETE /" + config.id()
-                + " at another node), add it" + " again (POST /" + config.id()
+        return "The votes and entries that it acknowledged were lost with its disk. Remove the node (DELETE /" + config.id()
+                + " on another node), add it again (POST /" + config.id()
                 + "), and start it with --join and an empty directory";
     }
 }

@@ -52,7 +52,7 @@ record HttpAnswer(
     }
 
     static HttpAnswer notAllowed(String allowed) {
-        return line(405, "this can be asked with " + allowed).with("Allow", allowed);
+        return line(405, "the allowed methods are " + allowed).with("Allow", allowed);
     }
 
     HttpAnswer with(String header, String value) {

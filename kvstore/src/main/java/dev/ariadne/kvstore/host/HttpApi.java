@@ -175,15 +175,14 @@ final class HttpApi {
             case "POST" ->
                 isNode
                         ? members.add(MembersApi.id(target.substring(1)), body, true)
-                        : HttpAnswer.line(400, "POST adds a node, as in POST /4; " + target + " is none")
+                        : HttpAnswer.line(400, "POST adds a node, as in POST /4, but " + target + " is not a node ID")
                                 .atOnce();
             case "DELETE" ->
                 isNode
                         ? members.remove(MembersApi.id(target.substring(1)))
                         : HttpAnswer.line(
                                         400,
-                                        "DELETE removes a node, as in DELETE /4; a key is deleted with DELETE"
-                                                + " /v1/kv/KEY, its slashes written as %2F")
+                                        "DELETE removes a node, as in DELETE /4; to delete a key, use DELETE" + " /v1/kv/KEY and encode its slashes as %2F")
                                 .atOnce();
             default -> HttpAnswer.notAllowed("PUT, GET, POST, DELETE").atOnce();
         };

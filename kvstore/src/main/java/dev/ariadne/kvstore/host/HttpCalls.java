@@ -161,7 +161,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
     private static KvReply reply(
             Address address, KvRequest request, @Nullable HttpResponse<byte[]> response, @Nullable Throwable error) {
         if (response != null && DENIALS.contains(response.statusCode())) {
-            throw new DeniedException("the server at " + address + " answers " + response.statusCode() + ": "
+            throw new DeniedException("the server at " + address + " returned " + response.statusCode() + ": "
                     + firstLine(response.body()));
         }
         Throwable cause = error instanceof CompletionException wrapped ? wrapped.getCause() : error;
@@ -181,7 +181,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
 
     private static String firstLine(byte[] body) {
         String text = new String(body, 0, Math.min(body.length, DENIAL_BYTES_MAX), UTF_8);
-        return text.lines().findFirst().orElse("nothing more");
+        return text.lines().findFirst().orElse("(empty body)");
     }
 
     private static KvReply neverSent(KvRequest request) {

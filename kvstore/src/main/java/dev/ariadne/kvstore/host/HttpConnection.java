@@ -118,7 +118,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (connections > 2 * limits.connectionsMax()) {
             close(context); // not even a word for so many
         } else if (connections > limits.connectionsMax()) {
-            connectionRejection = HttpAnswer.line(503, "there are " + limits.connectionsMax() + " connections already")
+            connectionRejection = HttpAnswer.line(503, "too many connections: the limit is " + limits.connectionsMax())
                     .with("Retry-After", "1");
         }
     }
@@ -228,7 +228,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         reader.release(request);
         HttpAnswer given = HttpApi.inFormOf(
-                request.target(), answer == null ? HttpAnswer.line(500, "a mistake in the program: " + bug) : answer);
+                request.target(), answer == null ? HttpAnswer.line(500, "internal error: " + bug) : answer);
         boolean keepAlive = request.keepAlive() && !lastAnswer;
         turn(Phase.WRITING);
         if (isForHead(request)) {

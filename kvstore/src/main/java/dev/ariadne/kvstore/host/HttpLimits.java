@@ -49,24 +49,23 @@ public record HttpLimits(
             Duration.ofMinutes(2).toNanos());
 
     public HttpLimits {
-        requirePositive("connections", connectionsMax);
-        requirePositive("bytes of a request line", lineBytesMax);
-        requirePositive("bytes of headers", headersBytesMax);
-        requirePositive("bytes of a body", bodyBytesMax);
-        requirePositive("requests sent ahead", pipelinedMax);
-        requirePositive("operations under way", operationsMax);
-        requirePositive("watches", watchesMax);
-        requirePositive("time for a request", requestNanos);
-        requirePositive("time for an answer", answerNanos);
-        requirePositive("time to be idle", idleNanos);
+        requirePositive("the connection limit", connectionsMax);
+        requirePositive("the request line size limit", lineBytesMax);
+        requirePositive("the header size limit", headersBytesMax);
+        requirePositive("the body size limit", bodyBytesMax);
+        requirePositive("the limit on pipelined requests", pipelinedMax);
+        requirePositive("the limit on concurrent operations", operationsMax);
+        requirePositive("the limit on concurrent watches", watchesMax);
+        requirePositive("the request timeout", requestNanos);
+        requirePositive("the response timeout", answerNanos);
+        requirePositive("the idle timeout", idleNanos);
         checkArgument(
                 bodiesBytesMax >= bodyBytesMax,
-                "%s bytes of all bodies together are less than those of one, %s",
+                "the size limit for all bodies (%s bytes) must not be less than the limit for one body (%s bytes)",
                 bodiesBytesMax,
                 bodyBytesMax);
     }
 
-    private static void requirePositive(String what, long value) {
-        checkArgument(value > 0, "the bound on %s, %s, is not positive", what, value);
+    private static void requirePositive(String name, long value) { checkArgument(value > 0, "%s must be positive, not %s", name, value);
     }
 }

@@ -212,7 +212,7 @@ public final class KvNode implements Closeable {
         try {
             committed.write(durable);
         } catch (IOException e) {
-            log.refused("cannot note how far the log is committed: " + FileErrors.line(e));
+            log.refused("cannot record the commit index: " + FileErrors.line(e));
         }
     }
 
@@ -221,7 +221,7 @@ public final class KvNode implements Closeable {
         try {
             promises.write(heard);
         } catch (IOException e) {
-            log.refused("cannot note what others have on their disks: " + FileErrors.line(e));
+            log.refused("cannot record the state that peers have acknowledged: " + FileErrors.line(e));
         }
     }
 

@@ -47,12 +47,12 @@ public record KvNodeConfig(
 
     public KvNodeConfig {
         cluster = List.copyOf(cluster);
-        checkArgument(id >= 1, "node id %s is not positive", id);
-        checkArgument(pollNanos >= 0, "the time to poll, %s ns, is negative", pollNanos);
-        checkArgument(!cluster.isEmpty(), "a cluster without an address");
+        checkArgument(id >= 1, "the node ID must be positive, not %s", id);
+        checkArgument(pollNanos >= 0, "the polling time must not be negative, but is %s ns", pollNanos);
+        checkArgument(!cluster.isEmpty(), "the cluster must have at least one address");
         checkArgument(
                 cluster.stream().distinct().count() == cluster.size(),
-                "an address is twice in the cluster %s",
+                "the cluster contains a duplicate address: %s",
                 cluster);
     }
 
@@ -66,8 +66,8 @@ public record KvNodeConfig(
                 && (listensEverywhere() || cluster.get(id - 1).equals(listen));
         return joins || isFirst
                 ? null
-                : "node " + id + " at " + listen + " is not among the first members " + cluster
-                        + ", and can only join them";
+                : "node " + id + " at " + listen + " is not one of the initial members " + cluster
+                        + "; use --join to join an existing cluster";
     }
 
     /** Whether it listens on all addresses of its machine, and the others reach it at its place in the cluster. */

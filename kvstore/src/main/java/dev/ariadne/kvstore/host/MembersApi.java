@@ -38,10 +38,10 @@ final class MembersApi {
 
     /** @throws IllegalArgumentException if this cannot be the id of a node; as in raftexample it may be hexadecimal */
     static NodeId id(String text) {
-        checkArgument(text.matches("0[xX][0-9a-fA-F]{1,15}|[0-9]{1,15}"), "'%s' is no id of a node", text);
+        checkArgument(text.matches("0[xX][0-9a-fA-F]{1,15}|[0-9]{1,15}"), "'%s' is not a valid node ID", text);
         boolean isHexadecimal = text.startsWith("0x") || text.startsWith("0X");
         long id = isHexadecimal ? Long.parseLong(text.substring(2), 16) : Long.parseLong(text);
-        checkArgument(id >= 1 && id <= ID_MAX, "the id of a node is 1 to %s, not %s", ID_MAX, text);
+        checkArgument(id >= 1 && id <= ID_MAX, "a node ID must be between 1 and %s, not %s", ID_MAX, text);
         return NodeId.of(id);
     }
 
@@ -56,7 +56,7 @@ final class MembersApi {
         return knowing(now -> {
             for (Map.Entry<NodeId, Contact> other : now.addresses().contacts().entrySet()) {
                 if (!other.getKey().equals(id) && other.getValue().address().equals(address.toString())) {
-                    return HttpAnswer.line(409, "node " + other.getKey() + " is at " + address + " already")
+                    return HttpAnswer.line(409, "node " + other.getKey() + " already has the address " + address)
                             .atOnce();
                 }
             }
@@ -73,7 +73,7 @@ final class MembersApi {
             if (!now.configuration().members().contains(id)) {
                 return notMember(id);
             } else if (now.configuration().voters().equals(List.of(id))) {
-                return HttpAnswer.line(409, "node " + id + " is the last voter, and a cluster needs one")
+                return HttpAnswer.line(409, "node " + id + " is the last voter and cannot be removed")
                         .atOnce();
             }
             return change(Kind.REMOVE, id, null);
@@ -94,7 +94,7 @@ final class MembersApi {
     CompletableFuture<HttpAnswer> lead(NodeId id) {
         return knowing(now -> now.configuration().isVoter(id)
                 ? execute(new TransferLeadership(id))
-                : HttpAnswer.line(409, "node " + id + " is no voter, and only a voter can lead")
+                : HttpAnswer.line(409, "node " + id + " is not a voter, so it cannot become the leader")
                         .atOnce());
     }
 
@@ -111,7 +111,7 @@ final class MembersApi {
     private CompletableFuture<HttpAnswer> told(Function<Membership, CompletableFuture<HttpAnswer>> answer) {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)
-                        .orElseGet(() -> HttpAnswer.line(503, "this node does not know its cluster now")
+                        .orElseGet(() -> HttpAnswer.line(503, "this node does not currently know the cluster membership")
                                 .with("Retry-After", "1")
                                 .atOnce()));
     }
@@ -144,6 +144,6 @@ final class MembersApi {
     }
 
     private static CompletableFuture<HttpAnswer> notMember(NodeId id) {
-        return HttpAnswer.line(404, "node " + id + " is no member").atOnce();
+        return HttpAnswer.line(404, "node " + id + " is not a member").atOnce();
     }
 }

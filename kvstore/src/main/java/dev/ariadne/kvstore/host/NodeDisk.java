@@ -70,7 +70,7 @@ final class NodeDisk implements Closeable {
         }
         if (!known.isEmpty()) {
             throw new IOException(
-                    disk + " is that of a node that has lost its log: it knows its peers and nothing else");
+                    disk + " belongs to a node that has lost its log: only its list of peers remains");
         }
         Identity self = new ClusterJoin(config).identity();
         Bootstrap.format(disk, self, config.joins() ? AddressBook.EMPTY : config.firstMembers());
@@ -96,11 +96,10 @@ final class NodeDisk implements Closeable {
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
         if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
-            throw new IOException(disk + " belongs to node " + config.id() + " of a cluster with other addresses than "
+            throw new IOException(disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                     + config.cluster() + ": " + known
-                    + ". If it is the wrong one, name another with --data. If all addresses have changed, begin a"
-                    + " cluster of one with the directory whose last entry is the highest (./ariadne wal verify "
-                    + config.data() + "), and let the others join it: ./ariadne restore " + config.data()
+                    + ". If this is the wrong directory, select another with --data. If all addresses have changed," + " create a single-node cluster from the directory with the highest last entry (see ./ariadne wal verify "
+                    + config.data() + ") and let the other nodes join it: ./ariadne restore " + config.data()
                     + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY");
         }
     }
@@ -111,13 +110,13 @@ final class NodeDisk implements Closeable {
         long last = node.status().last().index();
         if (last < committed) {
             throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last
-                    + ", and was committed to " + committed + " before. " + replace());
+                    + ", but entry " + committed + " was already committed. " + replace());
         }
     }
 
     /** What to do with a disk that must not take part any more. */
     private String replace() {
-        return "Keep it elsewhere; remove node " + config.id() + " from the cluster (DELETE /v1/members/" + config.id()
+        return "Move the directory away, remove node " + config.id() + " from the cluster (DELETE /v1/members/" + config.id()
                 + "), add it again, and start it with an empty directory and --join";
     }
 
@@ -150,10 +149,9 @@ final class NodeDisk implements Closeable {
             }
         }
         if (!isLiving && !others.isEmpty()) {
-            throw new IOException(disk + " belongs to an earlier cluster with the same addresses: its log knows "
-                    + String.join(" and ", others) + " with another disk. Keep it elsewhere, and start node "
+            throw new IOException(disk + " belongs to an earlier cluster with the same addresses: its log records a different disk for " + String.join(" and ", others) + ". Move the directory away, and start node "
                     + config.id()
-                    + " with an empty directory, or with the one that it had in the present cluster");
+                    + " with an empty directory, or with its directory from the current cluster");
         }
     }
 
@@ -161,8 +159,8 @@ final class NodeDisk implements Closeable {
         if (promised != null && !node.keeps(promised)) {
             throw new IOException("the disk of node " + config.id() + " went back in time: " + disk + " ends at entry "
                     + node.status().last().index() + " of term " + node.term() + ", but node " + other
-                    + " was told that it held entry " + promised.index() + " in term " + promised.term()
-                    + ". An old copy was put back, or the last records were lost. " + replace());
+                    + " recorded that it had acknowledged entry " + promised.index() + " in term " + promised.term()
+                    + ". Either an old copy was restored or the last records were lost. " + replace());
         }
     }
 
@@ -180,13 +178,12 @@ final class NodeDisk implements Closeable {
         List<Address> known = Discovery.addresses(found);
         Contact own = found.get(config.nodeId());
         if (own != null && !config.isAt(own.address())) {
-            lines.add("the others look for node " + config.id() + " at " + own.address() + ", but it listens at "
-                    + config.listen() + "; tell them (POST /" + config.id() + ")");
+            lines.add("the other nodes expect node " + config.id() + " at " + own.address() + ", but it listens at "
+                    + config.listen() + "; register the new address (POST /" + config.id() + ")");
         }
         config.others().stream()
                 .filter(address -> !known.contains(address))
-                .forEach(address -> lines.add("--cluster names " + address + ", where no member is as far as "
-                        + config.data() + " says: its cluster is " + known));
+                .forEach(address -> lines.add("--cluster contains " + address + ", which is not a member's address according to " + config.data() + "; the members are at " + known));
         return lines;
     }
 

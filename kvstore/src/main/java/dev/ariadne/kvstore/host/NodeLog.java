@@ -52,7 +52,7 @@ final class NodeLog implements Outages.Listener {
     }
 
     void handedOver(boolean done) {
-        info().addKeyValue("done", done).log("handed leadership over");
+        info().addKeyValue("done", done).log("leadership transfer finished");
     }
 
     /** On one thread. */
@@ -64,7 +64,7 @@ final class NodeLog implements Outages.Listener {
         } else if (event instanceof RaftEvent.LeaderChanged changed) {
             follow(false, changed.leader(), changed.term());
         } else if (event instanceof RaftEvent.QuorumLost lost) {
-            warn().addKeyValue("term", lost.term()).log("leads no more: it has not heard of a majority");
+            warn().addKeyValue("term", lost.term()).log("stepped down: no response from a majority");
         } else if (event instanceof RaftEvent.ConfigurationChanged changed) {
             meet(changed.configuration());
         } else if (event instanceof RaftEvent.Restored restored) {
@@ -72,7 +72,7 @@ final class NodeLog implements Outages.Listener {
         } else if (event instanceof RaftEvent.SnapshotSent sent) {
             info().addKeyValue("peer", sent.to())
                     .addKeyValue("entry", sent.snapshot().last())
-                    .log("sends a snapshot");
+                    .log("sending a snapshot");
         }
     }
 
@@ -91,7 +91,7 @@ final class NodeLog implements Outages.Listener {
         if (leader != null && !leads) {
             warn().addKeyValue("term", term)
                     .addKeyValue("leader", leader)
-                    .log("leader lost: not heard for an election timeout");
+                    .log("leader lost: no message for an election timeout");
             leader = null;
         }
     }
@@ -99,7 +99,7 @@ final class NodeLog implements Outages.Listener {
     @Override
     public void doesNotAnswer(NodeId member, @Nullable String trouble) {
         warn().addKeyValue("peer", member)
-                .log("peer does not answer: " + (trouble == null ? "connected, but silent" : trouble));
+                .log("peer does not answer: " + (trouble == null ? "connected, but not responding" : trouble));
     }
 
     @Override
@@ -109,9 +109,9 @@ final class NodeLog implements Outages.Listener {
 
     @Override
     public void hasNoLeader(long seconds, List<String> reasons) {
-        String known = reasons.isEmpty() ? "all voters can be reached from here" : String.join("; ", reasons);
+        String known = reasons.isEmpty() ? "all voters are reachable from this node" : String.join("; ", reasons);
         warn().addKeyValue("seconds", seconds)
-                .log("no leader, so nothing can be read or written until a majority of the voters is connected: "
+                .log("no leader; reads and writes are unavailable until a majority of the voters is connected: "
                         + known);
     }
 
@@ -133,9 +133,9 @@ final class NodeLog implements Outages.Listener {
         if (now != diskFull) {
             diskFull = now;
             if (now) {
-                warn().log("disk full: takes nothing that it would have to write");
+                warn().log("disk full: rejecting writes");
             } else {
-                info().log("disk has room again");
+                info().log("disk has free space again");
             }
         }
     }

@@ -49,28 +49,28 @@ final class NodeMetrics {
     NodeMetrics() {
         syncs = Histogram.builder()
                 .name("ariadne_disk_sync_seconds")
-                .help("How long it took to make a file durable.")
+                .help("Duration of file syncs.")
                 .classicOnly()
                 .classicUpperBounds(SECONDS)
                 .register(registry);
         requests = Histogram.builder()
                 .name("ariadne_http_request_seconds")
-                .help("How long it took to answer a request, by what it was about and the status of the answer.")
+                .help("Duration of HTTP requests, by request kind and response status.")
                 .labelNames("kind", "status")
                 .classicOnly()
                 .classicUpperBounds(SECONDS)
                 .register(registry);
         proposals = Counter.builder()
                 .name("ariadne_raft_proposals")
-                .help("Entries that this node has put into the log as a leader.")
+                .help("Entries that this node has appended as leader.")
                 .register(registry);
         campaigns = Counter.builder()
                 .name("ariadne_raft_campaigns")
-                .help("Elections that this node has stood for.")
+                .help("Election campaigns that this node has started.")
                 .register(registry);
         snapshots = Counter.builder()
                 .name("ariadne_raft_snapshots")
-                .help("Snapshots that this node has taken, installed from a leader, or begun to send as one.")
+                .help("Snapshots that this node has taken, installed from a leader, or started to send as leader.")
                 .labelNames("kind")
                 .register(registry);
         for (String kind : new String[] {"taken", "installed", "sent"}) {
@@ -82,40 +82,40 @@ final class NodeMetrics {
     }
 
     private void registerRaft() {
-        gauge("ariadne_up", "Whether the node answers and serves.", node -> node.failure() == null ? 1 : 0);
-        gauges("ariadne_raft_role", "1 for the role that the node has.", "role", (node, out) -> {
+        gauge("ariadne_up", "1 if the node is running and has not failed.", node -> node.failure() == null ? 1 : 0);
+        gauges("ariadne_raft_role", "1 for the node's current role, 0 for the other roles.", "role", (node, out) -> {
             for (Role role : Role.values()) {
                 out.accept(role.name().toLowerCase(Locale.ROOT), node.status().role() == role ? 1.0 : 0);
             }
         });
         gauge(
                 "ariadne_raft_term",
-                "The term that the node is in.",
+                "The node's current term.",
                 node -> node.status().hardState().term());
-        gauge("ariadne_raft_leader", "Who leads as far as the node knows; 0 for nobody.", NodeMetrics::leader);
+        gauge("ariadne_raft_leader", "ID of the leader known to this node, or 0 if there is none.", NodeMetrics::leader);
         gauge(
                 "ariadne_raft_commit_index",
-                "The last entry that the node knows to be committed.",
+                "Index of the last entry known to be committed.",
                 node -> node.status().hardState().commit());
         gauge(
                 "ariadne_raft_applied_index",
-                "The last entry that the node has applied.",
+                "Index of the last applied entry.",
                 node -> node.status().applied());
         gauge(
                 "ariadne_raft_last_index",
-                "The last entry of the node's log.",
+                "Index of the last entry in the node's log.",
                 node -> node.status().last().index());
         gauge(
                 "ariadne_raft_first_index",
-                "The first entry that the node still has in its log.",
+                "Index of the first entry in the node's log.",
                 node -> node.status().firstIndex());
         gauge(
                 "ariadne_raft_snapshot_index",
-                "The last entry of the node's newest snapshot.",
+                "Index of the last entry in the node's newest snapshot.",
                 NodeSample::snapshotIndex);
         gauges(
                 "ariadne_raft_peer_lag_entries",
-                "At a leader, entries that each other member is not known to have.",
+                "Entries that each peer has not acknowledged. Only the leader reports this.",
                 "peer",
                 (node, out) -> node.status().progress().forEach((peer, progress) -> {
                     if (!peer.equals(node.status().id())) {
@@ -125,7 +125,7 @@ final class NodeMetrics {
                 }));
         CounterWithCallback.builder()
                 .name("ariadne_raft_dropped_messages")
-                .help("Messages between nodes that this one has dropped, by why.")
+                .help("Messages between nodes that this node has dropped, by reason.")
                 .labelNames("kind")
                 .callback(out -> {
                     NodeSample node = sample;
@@ -137,10 +137,10 @@ final class NodeMetrics {
     }
 
     private void registerStore() {
-        gauge("ariadne_disk_full", "Whether there is no room on the node's disk.", node -> node.diskFull() ? 1 : 0);
+        gauge("ariadne_disk_full", "1 if the node's disk is full.", node -> node.diskFull() ? 1 : 0);
         gauge("ariadne_keys", "Keys in the store.", NodeSample::keys);
-        gauge("ariadne_sessions", "Sessions that the cluster remembers.", NodeSample::sessions);
-        gauges("ariadne_waiting", "What waits at the node, by kind.", "kind", (node, out) -> {
+        gauge("ariadne_sessions", "Open client sessions.", NodeSample::sessions);
+        gauges("ariadne_waiting", "Requests and inputs queued at the node, by kind.", "kind", (node, out) -> {
             out.accept("updates", (double) node.updates());
             out.accept("reads", (double) node.reads());
             out.accept("watches", (double) node.watches());
@@ -151,24 +151,21 @@ final class NodeMetrics {
     private void registerJvm() {
         var memory = ManagementFactory.getMemoryMXBean();
         always(
-                "jvm_heap_used_bytes",
-                "Of the heap.",
+                "jvm_heap_used_bytes", "Used heap memory.",
                 () -> memory.getHeapMemoryUsage().getUsed());
         always(
-                "jvm_heap_committed_bytes",
-                "Of the heap.",
+                "jvm_heap_committed_bytes", "Committed heap memory.",
                 () -> memory.getHeapMemoryUsage().getCommitted());
         always(
-                "jvm_heap_max_bytes",
-                "Of the heap.",
+                "jvm_heap_max_bytes", "Maximum heap size.",
                 () -> memory.getHeapMemoryUsage().getMax());
         always(
                 "jvm_threads",
-                "Threads that live.",
+                "Live threads.",
                 () -> ManagementFactory.getThreadMXBean().getThreadCount());
         always(
                 "jvm_gc_seconds",
-                "Spent on collecting garbage so far.",
+                "Total time spent in garbage collection.",
                 () -> 1e-3
                         * ManagementFactory.getGarbageCollectorMXBeans().stream()
                                 .mapToLong(GarbageCollectorMXBean::getCollectionTime)

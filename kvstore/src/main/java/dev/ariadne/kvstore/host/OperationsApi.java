@@ -36,7 +36,7 @@ final class OperationsApi {
 
     CompletableFuture<HttpAnswer> answer(String method, String path) {
         if (!method.equals("GET")) {
-            String reserved = path + " is reserved; the key of this name is at /v1/kv/%2F" + path.substring(1);
+            String reserved = path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
             return HttpAnswer.line(405, reserved).with("Allow", "GET").atOnce();
         }
         CompletableFuture<Optional<NodeSample>> sampled = backend.sample();
@@ -52,7 +52,7 @@ final class OperationsApi {
 
     private static HttpAnswer health(Optional<NodeSample> sample) {
         if (sample.isEmpty()) {
-            return unavailable("this node does not answer");
+            return unavailable("this node is not responding");
         }
         String failure = sample.get().failure();
         return failure == null ? HttpAnswer.line(200, "ok") : unavailable(failure);
@@ -64,9 +64,9 @@ final class OperationsApi {
         }
         NodeId leader = sample.get().status().leader();
         if (leader == null) {
-            return unavailable("this node knows of no leader").atOnce();
+            return unavailable("this node has no leader").atOnce();
         } else if (sample.get().behind() > BEHIND_MAX) {
-            return unavailable("this node has still to apply " + sample.get().behind() + " entries")
+            return unavailable("this node still has to apply " + sample.get().behind() + " entries")
                     .atOnce();
         }
         return backend.distrust(leader)

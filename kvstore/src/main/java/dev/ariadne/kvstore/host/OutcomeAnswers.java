@@ -29,24 +29,23 @@ final class OutcomeAnswers {
             return HttpAnswer.line(
                     504,
                     operation instanceof Read
-                            ? "no answer in time"
-                            : "no answer in time: the outcome is unknown, it may have been done or may still be");
+                            ? "the request timed out"
+                            : "the request timed out and the outcome is unknown: it may have taken effect, or may still do so");
         }
         throw new AssertionError(outcome);
     }
 
     private static String reason(KvReply.@Nullable Reason last) {
         if (last == null) {
-            return "no node answered in time";
+            return "no node responded in time";
         }
         return switch (last) {
             case NOT_LEADER -> "no leader was found in time";
-            case BUSY -> "too many requests wait already";
-            case STOPPED -> "no node that could be reached takes requests";
-            case DISK_FULL -> "the disk of the leader is full";
+            case BUSY -> "too many requests are pending";
+            case STOPPED -> "no reachable node is accepting requests";
+            case DISK_FULL -> "the leader's disk is full";
             case CHANGE_REFUSED ->
-                "the members cannot be changed like that now: another change is under way, or this one is none that"
-                        + " the present members allow; look at /v1/members and ask again";
+                "the membership change was rejected: another change is in progress, or this change is invalid for" + " the current members; check /v1/members and retry";
         };
     }
 
@@ -90,24 +89,21 @@ final class OutcomeAnswers {
         } else if (result instanceof Result.NotCaughtUp not) {
             return HttpAnswer.line(
                     409,
-                    "it has not caught up, and would stand in the way of a majority: it is known to have " + not.match()
-                            + " of " + not.commit() + " entries; ask again later");
+                    "the learner has not caught up and could block commits as a voter: it is known to have " + not.match()
+                            + " of " + not.commit() + " entries; retry later");
         } else if (result instanceof Result.NoMajority none) {
             return HttpAnswer.line(
                     409,
                     "nothing was changed: without " + names(none.missing())
-                            + " no majority of those who would vote then is there, and the cluster would stop for good;"
-                            + " who is missing has to come back, or catch up, or be removed first");
+                            + " the new configuration has no responsive majority, and the cluster would stop permanently;" + " restart the missing nodes, wait for them to catch up, or remove them first");
         } else if (result instanceof Result.SessionExpired) {
             return HttpAnswer.line(
                     409,
-                    "this attempt has done nothing, but the session is forgotten, and with it what earlier attempts did:"
-                            + " look, and open another session (POST /v1/sessions)");
+                    "the session is unknown or has expired: this attempt had no effect, but an earlier one may have;" + " read the key, and open a new session (POST /v1/sessions)");
         } else if (result instanceof Result.Superseded) {
             return HttpAnswer.line(
                     409,
-                    "this attempt has done nothing: an update with a higher sequence was done before it; what earlier"
-                            + " attempts did is forgotten");
+                    "the session has already applied a higher sequence number: this attempt had no effect, but an" + " earlier one may have");
         }
         throw new AssertionError(result);
     }

@@ -254,9 +254,9 @@ final class PeerCalls implements AsyncCalls {
         while (telling.getCause() != null && !(telling instanceof CertificateException)) {
             telling = telling.getCause();
         }
-        String reason = telling.getMessage() == null ? "it hung up" : telling.getMessage();
-        return "requests cannot be passed on to " + address + ", since there is no secure connection: " + reason
-                + ". The certificate that it shows to clients (--tls-cert) has to name this address and be signed by --tls-ca";
+        String reason = telling.getMessage() == null ? "the peer closed the connection" : telling.getMessage();
+        return "cannot forward requests to " + address + ", because the TLS handshake failed: " + reason
+                + ". That node's --tls-cert must contain this address and be signed by --tls-ca";
     }
 
     /** A connection, and the call that is under way on it; all of it on its event loop. */

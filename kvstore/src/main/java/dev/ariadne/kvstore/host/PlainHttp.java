@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 @Sharable
 final class PlainHttp extends ChannelInboundHandlerAdapter {
     private static final HttpAnswer ANSWER =
-            HttpAnswer.line(400, "this port speaks HTTPS, not plain HTTP: ask with https://");
+            HttpAnswer.line(400, "this port speaks HTTPS, not plain HTTP: use https://");
 
     private static final long COMPLAINT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -51,7 +51,7 @@ final class PlainHttp extends ChannelInboundHandlerAdapter {
                 && complainedAt.compareAndSet(last, now)
                 && context.channel().remoteAddress() instanceof InetSocketAddress client) {
             complaints.accept("a client at " + client.getAddress().getHostAddress()
-                    + " speaks plain HTTP to the port for clients, which speaks HTTPS (--tls-cert)");
+                    + " sent plain HTTP to the client port, which requires HTTPS (--tls-cert)");
         }
     }
 }

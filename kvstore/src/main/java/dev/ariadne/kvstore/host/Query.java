@@ -28,15 +28,15 @@ final class Query {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             checkArgument(
-                    known.contains(name), "there is no parameter '%s' here, only %s", name, String.join(", ", known));
+                    known.contains(name), "unknown parameter '%s'; this route accepts %s", name, String.join(", ", known));
             String before = values.put(name, equals < 0 ? "" : pair.substring(equals + 1));
-            checkArgument(before == null, "parameter '%s' is there twice", name);
+            checkArgument(before == null, "parameter '%s' must not be repeated", name);
         }
     }
 
     /** @throws IllegalArgumentException if there is any parameter */
     static void none(String query) {
-        checkArgument(query.isEmpty(), "there is no parameter here, so '%s' means nothing", query);
+        checkArgument(query.isEmpty(), "unknown parameter in '%s'; this route accepts none", query);
     }
 
     boolean has(String name) {
@@ -59,7 +59,7 @@ final class Query {
         boolean isNumber = value.matches("[0-9]{1,18}");
         checkArgument(
                 isNumber && Long.parseLong(value) >= min && Long.parseLong(value) <= max,
-                "parameter '%s' is a number from %s to %s, not '%s'",
+                "parameter '%s' must be a number from %s to %s, not '%s'",
                 name,
                 min,
                 max,
@@ -72,7 +72,7 @@ final class Query {
         String value = values.getOrDefault(name, words[0]);
         checkArgument(
                 Arrays.asList(words).contains(value),
-                "parameter '%s' is %s, not '%s'",
+                "parameter '%s' must be %s, not '%s'",
                 name,
                 String.join(" or ", words),
                 value);

@@ -42,7 +42,7 @@ final class Questions {
         } catch (TimeoutException e) {
             return null;
         } catch (ExecutionException e) {
-            throw new AssertionError("nobody completes it with an exception", e);
+            throw new AssertionError("the future must not complete exceptionally", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;

@@ -114,7 +114,7 @@ final class RequestReader {
         } else if (!hold(part.readableBytes())) {
             return refused(
                     begun,
-                    HttpAnswer.line(503, "nothing was done: too much is being sent already")
+                    HttpAnswer.line(503, "nothing was done: the total size of pending request bodies is at its limit")
                             .with("Retry-After", "1"));
         } else if (content instanceof LastHttpContent) {
             return complete(begun, part);
@@ -142,19 +142,19 @@ final class RequestReader {
         if (decoded.isFailure()) {
             return objection(decoded.cause());
         } else if (begun.protocolVersion().majorVersion() != 1) {
-            return HttpAnswer.line(505, "this is HTTP/1.1, not " + begun.protocolVersion());
+            return HttpAnswer.line(505, "this server supports HTTP/1.1, not " + begun.protocolVersion());
         }
         String asked = target(begun.uri());
         if (asked == null) {
-            return HttpAnswer.line(400, "the target of a request begins with a slash and is UTF-8");
+            return HttpAnswer.line(400, "the request target must begin with a slash and be valid UTF-8");
         }
         target = asked;
         boolean isOld = isOld(begun);
         int hosts = begun.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts > 1 || (hosts == 0 && !isOld)) {
-            return HttpAnswer.line(400, "a request has one header Host, not " + hosts); // RFC 9112, §3.2
+            return HttpAnswer.line(400, "a request must have exactly one Host header, not " + hosts); // RFC 9112, §3.2
         } else if (isOld && begun.headers().contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-            return HttpAnswer.line(400, "there are no chunks in HTTP/1.0"); // nobody knows where it ends: §6.1
+            return HttpAnswer.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // nobody knows where it ends: §6.1
         }
         HttpAnswer denial = denial(begun);
         if (denial != null) {
@@ -162,7 +162,7 @@ final class RequestReader {
         } else if (HttpUtil.getContentLength(begun, 0L) > limits.bodyBytesMax()) {
             return tooLong();
         } else if (begun.headers().contains(HttpHeaderNames.EXPECT) && !HttpUtil.is100ContinueExpected(begun)) {
-            return HttpAnswer.line(417, "of expectations only 100-continue is known");
+            return HttpAnswer.line(417, "the only supported Expect value is 100-continue");
         }
         return null;
     }
@@ -196,11 +196,11 @@ final class RequestReader {
         } else if (malformed instanceof TooLongFrameException) {
             return HttpAnswer.line(400, "a part of the request is too long");
         }
-        return HttpAnswer.line(400, "this is no request of HTTP/1.1: " + firstLine(malformed));
+        return HttpAnswer.line(400, "malformed HTTP/1.1 request: " + firstLine(malformed));
     }
 
     private static String firstLine(Throwable malformed) {
-        return String.valueOf(malformed.getMessage()).lines().findFirst().orElse("it cannot be read");
+        return String.valueOf(malformed.getMessage()).lines().findFirst().orElse("cannot parse it");
     }
 
     private HttpAnswer tooLong() {

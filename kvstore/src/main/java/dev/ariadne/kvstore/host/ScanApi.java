@@ -64,8 +64,7 @@ final class ScanApi {
         } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
             return HttpAnswer.line(
                     410,
-                    "changes up to revision " + forgotten.oldest() + " are forgotten here: read what there is now (GET"
-                            + " /v1/kv?prefix=PREFIX) and watch after the revision of that");
+                    "changes up to revision " + forgotten.oldest() + " are no longer retained: read the current keys (GET" + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
         }
         return OutcomeAnswers.of(watch, outcome);
     }

@@ -48,10 +48,10 @@ public final class Security {
             boolean hasPeers = peerCert != null;
             checkArgument(
                     (peerKey != null) == hasPeers && (peerCa != null) == hasPeers,
-                    "--peer-cert, --peer-key and --peer-ca come together");
-            checkArgument((tlsCert != null) == (tlsKey != null), "--tls-cert and --tls-key come together");
-            checkArgument(tlsCert != null || tlsCa == null, "--tls-ca means nothing without --tls-cert");
-            checkArgument(tlsCert != null || clientCa == null, "--client-ca means nothing without --tls-cert");
+                    "--peer-cert, --peer-key and --peer-ca must be used together");
+            checkArgument((tlsCert != null) == (tlsKey != null), "--tls-cert and --tls-key must be used together");
+            checkArgument(tlsCert != null || tlsCa == null, "--tls-ca requires --tls-cert");
+            checkArgument(tlsCert != null || clientCa == null, "--client-ca requires --tls-cert");
         }
 
         private @Nullable Path shownAsClient() {
@@ -119,12 +119,12 @@ public final class Security {
      */
     void requireFor(Address others, Address clientsAddress) throws IOException {
         if (!files.insecure() && peers == null && !isLoopback(others)) {
-            throw new IOException("at " + others + " anybody could come as a node of the cluster: give --peer-cert,"
-                    + " --peer-key and --peer-ca, or say --insecure");
+            throw new IOException("listening at " + others + " would let any host connect as a cluster member: set --peer-cert,"
+                    + " --peer-key and --peer-ca, or pass --insecure");
         }
         if (!files.insecure() && users.isEmpty() && !asksForCertificates() && !isLoopback(clientsAddress)) {
-            throw new IOException("at " + clientsAddress + " anybody could read and write: give --token-file, or"
-                    + " --tls-cert, --tls-key and --client-ca, or say --insecure");
+            throw new IOException("listening at " + clientsAddress + " would let any host read and write: set --token-file, or"
+                    + " --tls-cert, --tls-key and --client-ca, or pass --insecure");
         }
     }
 

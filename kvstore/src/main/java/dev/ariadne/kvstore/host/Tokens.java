@@ -44,16 +44,16 @@ final class Tokens {
                 if (TOKEN.matcher(token).matches()) {
                     tokens.add(token);
                 } else if (!token.isEmpty()) {
-                    throw new IOException(file + " has a line that is no token: 16 to 1000 of A-Z a-z 0-9 . _ ~ + / -");
+                    throw new IOException(file + " contains an invalid token: each line must have 16 to 1000 characters from A-Z a-z 0-9 . _ ~ + / -");
                 }
             }
         } catch (FileSystemException e) {
             throw new IOException("cannot read " + FileErrors.line(e), e);
         } catch (MalformedInputException e) {
-            throw new IOException(file + " is no text", e);
+            throw new IOException(file + " is not UTF-8 text", e);
         }
         if (tokens.isEmpty()) {
-            throw new IOException(file + " holds no token: write one, as openssl rand -hex 32 makes it");
+            throw new IOException(file + " contains no token: generate one with openssl rand -hex 32");
         }
         return new Tokens(List.copyOf(tokens));
     }

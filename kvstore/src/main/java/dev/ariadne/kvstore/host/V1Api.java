@@ -107,8 +107,7 @@ final class V1Api {
             default ->
                 HttpAnswer.line(
                                 404,
-                                "there is no " + path
-                                        + ", only kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
+                                "unknown path " + path + "; the routes are kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
                                         + " rpc and batch under /v1/")
                         .atOnce();
         };
@@ -139,7 +138,7 @@ final class V1Api {
     /** The key in the path, or the parameter: a path cannot end in a dot or two, since clients and proxies take them for steps. */
     private static Bytes key(String path, Query query) {
         Bytes named = query.bytes("key");
-        checkArgument(named == null || path.isEmpty(), "the key is in the path or a parameter, not both");
+        checkArgument(named == null || path.isEmpty(), "the key must be in the path or in a parameter, not in both");
         return named == null ? PercentCode.decode(path) : named;
     }
 
@@ -152,7 +151,7 @@ final class V1Api {
         boolean expects = expected != null || query.has("absent");
         checkArgument(
                 (expected != null ? 1 : 0) + (query.has("absent") ? 1 : 0) + (query.has("revision") ? 1 : 0) <= 1,
-                "one condition at most: absent, expect or revision");
+                "use at most one condition: absent, expect or revision");
         return expects ? new CompareAndSet(key, expected, body) : ifRevision(query, new Put(key, body));
     }
 
@@ -161,7 +160,7 @@ final class V1Api {
     }
 
     private CompletableFuture<HttpAnswer> update(Update update, Query query) {
-        checkArgument(query.has("session") == query.has("sequence"), "session and sequence come together");
+        checkArgument(query.has("session") == query.has("sequence"), "session and sequence must be used together");
         return query.has("session")
                 ? execute(new InSession(
                         query.number("session", 0, 1, Long.MAX_VALUE),
@@ -199,7 +198,7 @@ final class V1Api {
             }
             return parts[1].equals("lead") ? members.lead(id) : members.promote(id);
         }
-        return HttpAnswer.line(404, "of a member there is only /v1/members/ID, /promote and /lead below it")
+        return HttpAnswer.line(404, "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
                 .atOnce();
     }
 
@@ -215,7 +214,7 @@ final class V1Api {
                                 HttpAnswer.parts(download.parts()).with("Revision", Long.toString(download.revision())))
                         .orElseGet(() -> HttpAnswer.line(
                                         503,
-                                        "this node does not know what is committed now, or sends snapshots to others")
+                                        "this node cannot confirm the commit index, or is serving too many snapshots")
                                 .with("Retry-After", "1")));
     }
 
@@ -223,7 +222,7 @@ final class V1Api {
         Query.none(query);
         return backend.status()
                 .thenApply(status -> status.map(HttpAnswer::json)
-                        .orElseGet(() -> HttpAnswer.line(503, "this node does not answer")
+                        .orElseGet(() -> HttpAnswer.line(503, "this node is not responding")
                                 .with("Retry-After", "1")));
     }
 
@@ -238,7 +237,7 @@ final class V1Api {
             }
             return backend.call(request, gone).thenApply(reply -> HttpAnswer.bytes(KvCodec.encode(reply)));
         } catch (CodecException e) {
-            return HttpAnswer.line(400, "the body is no request: " + e.getMessage())
+            return HttpAnswer.line(400, "the body is not a valid request: " + e.getMessage())
                     .atOnce();
         }
     }

@@ -36,7 +36,7 @@ final class RecentChanges {
     private long since;
 
     RecentChanges(int max) {
-        checkArgument(max > 0, "the most changes, %s, is not positive", max);
+        checkArgument(max > 0, "the maximum number of changes must be positive, not %s", max);
         this.max = max;
     }
 

@@ -37,7 +37,7 @@ public final class Sessions {
 
     /** An empty table that will hold at most {@code max} sessions; the same on all replicas. */
     static Sessions none(int max) {
-        checkArgument(max > 0, "the most sessions, %s, is not positive", max);
+        checkArgument(max > 0, "the maximum number of sessions must be positive, not %s", max);
         return new Sessions(max, TreePMap.empty(), null);
     }
 

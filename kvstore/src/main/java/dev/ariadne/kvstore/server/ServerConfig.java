@@ -13,10 +13,10 @@ import static com.google.common.base.Preconditions.checkArgument;
  */
 public record ServerConfig(int sessionsMax, int waitingMax, int changesMax, long watchNanosMax, long readNanosMax) {
     public ServerConfig {
-        checkArgument(sessionsMax > 0, "sessionsMax %s is not positive", sessionsMax);
-        checkArgument(waitingMax > 0, "waitingMax %s is not positive", waitingMax);
-        checkArgument(changesMax > 0, "changesMax %s is not positive", changesMax);
-        checkArgument(watchNanosMax > 0, "watchNanosMax %s is not positive", watchNanosMax);
-        checkArgument(readNanosMax > 0, "readNanosMax %s is not positive", readNanosMax);
+        checkArgument(sessionsMax > 0, "sessionsMax must be positive, not %s", sessionsMax);
+        checkArgument(waitingMax > 0, "waitingMax must be positive, not %s", waitingMax);
+        checkArgument(changesMax > 0, "changesMax must be positive, not %s", changesMax);
+        checkArgument(watchNanosMax > 0, "watchNanosMax must be positive, not %s", watchNanosMax);
+        checkArgument(readNanosMax > 0, "readNanosMax must be positive, not %s", readNanosMax);
     }
 }

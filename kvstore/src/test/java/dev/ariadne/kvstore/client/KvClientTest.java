@@ -520,7 +520,7 @@ class KvClientTest {
     @Test
     void there_is_one_operation_at_a_time() {
         client.start(now, GET);
-        assertThatThrownBy(() -> client.start(now, GET)).hasMessage("an operation is under way");
+        assertThatThrownBy(() -> client.start(now, GET)).hasMessage("another operation is in progress");
     }
 
     private void openSession(long session) {

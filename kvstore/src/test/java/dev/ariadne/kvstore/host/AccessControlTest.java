@@ -133,14 +133,14 @@ class AccessControlTest {
         AccessControl access = new AccessControl(users, administrators, false, true);
         says(
                 access.objection("GET", "/key", null, Right.NOTHING),
-                "401 a token is needed: Authorization: Bearer TOKEN");
+                "401 a token is required: Authorization: Bearer TOKEN");
         HttpAnswer wrong = access.objection("GET", "/key", "Bearer wrong", Right.NOTHING);
-        says(wrong, "401 the token is none that is known here");
+        says(wrong, "401 invalid bearer token");
         assertThat(wrong.headers())
                 .isEqualTo(Map.of("WWW-Authenticate", "Bearer realm=\"ariadne\", error=\"invalid_token\""));
         says(
                 access.objection("POST", "/4", "Bearer " + USER, Right.USE),
-                "403 this is for administrators: show a token or a certificate of one");
+                "403 this request requires an administrator's token or certificate");
     }
 
     private static void says(HttpAnswer answer, String expected) {
@@ -149,11 +149,11 @@ class AccessControlTest {
 
     @Test
     void a_file_without_a_good_token_is_refused() {
-        refuses("", " holds no token");
-        refuses("\n \n", " holds no token");
-        refuses("short\n", " has a line that is no token");
-        refuses(USER + "\nwith a blank inside it\n", " has a line that is no token");
-        refuses(USER + "\n\u00e4\u00f6\u00fc0123456789abcdef\n", " has a line that is no token");
+        refuses("", " contains no token");
+        refuses("\n \n", " contains no token");
+        refuses("short\n", " contains an invalid token");
+        refuses(USER + "\nwith a blank inside it\n", " contains an invalid token");
+        refuses(USER + "\n\u00e4\u00f6\u00fc0123456789abcdef\n", " contains an invalid token");
         assertThatThrownBy(() -> Tokens.read(directory.resolve("none")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("cannot read " + directory.resolve("none") + ": there is no such file");

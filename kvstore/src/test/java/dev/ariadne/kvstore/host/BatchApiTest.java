@@ -45,7 +45,7 @@ class BatchApiTest implements EmptyBackend {
 
     @Test
     void nobody_administers_or_watches_through_a_batch() {
-        String line = "request 2 of the batch is no update or get; send it to /v1/rpc";
+        String line = "request 2 of the batch is not an update or a get; send it to /v1/rpc";
         refuses(batch(List.of(GET, new TransferLeadership(NodeId.of(2)))), line);
         refuses(batch(List.of(GET, new Watch(Bytes.EMPTY, 0, 1, 1))), line);
         refuses(batch(List.of(GET, new Stale(new KvOperation.Range(Bytes.EMPTY, null, 1)))), line);
@@ -53,7 +53,7 @@ class BatchApiTest implements EmptyBackend {
 
     @Test
     void too_many_are_refused() {
-        refuses(batch(Collections.nCopies(257, GET)), "it has 257 parts; send 256 at most");
+        refuses(batch(Collections.nCopies(257, GET)), "the batch has 257 parts, but the limit is 256");
     }
 
     @Test
@@ -62,8 +62,8 @@ class BatchApiTest implements EmptyBackend {
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
             damaged[at] ^= (byte) 0x82;
-            refuses(Bytes.wrap(damaged), "the body is no batch");
-            refuses(Bytes.wrap(Arrays.copyOf(whole, at)), "the body is no batch");
+            refuses(Bytes.wrap(damaged), "the body is not a valid batch");
+            refuses(Bytes.wrap(Arrays.copyOf(whole, at)), "the body is not a valid batch");
         }
     }
 

@@ -132,38 +132,38 @@ class HttpApiTest implements EmptyBackend {
 
     @Test
     void not_done_and_not_known_are_told_apart() {
-        answers(new Outcome.Refused(null), 503, "nothing was done: no node answered in time\n");
+        answers(new Outcome.Refused(null), 503, "nothing was done: no node responded in time\n");
         for (KvReply.Reason reason : KvReply.Reason.values()) {
             next = new Outcome.Refused(reason);
             assertThat(ask("PUT", "/a").status()).isEqualTo(reason == KvReply.Reason.CHANGE_REFUSED ? 409 : 503);
         }
         next = new Outcome.Unknown();
-        assertThat(text(ask("GET", "/a"))).isEqualTo("504 no answer in time\n");
+        assertThat(text(ask("GET", "/a"))).isEqualTo("504 the request timed out\n");
         assertThat(text(ask("PUT", "/a"))).startsWith("504 ").contains("the outcome is unknown");
     }
 
     @Test
     void what_is_wrong_is_said_in_one_line() {
         assertThat(ask("PATCH", "/a").headers()).isEqualTo(Map.of("Allow", "PUT, GET, POST, DELETE"));
-        wrong("PATCH", "/a", "405 this can be asked with PUT, GET, POST, DELETE");
+        wrong("PATCH", "/a", "405 the allowed methods are PUT, GET, POST, DELETE");
         wrong("POST", "/4", "400 'body' is not an address like 127.0.0.1:9021");
-        wrong("POST", "/0", "400 the id of a node is 1 to 2147483647, not 0");
-        wrong("DELETE", "/0x1F", "404 node 31 is no member");
-        wrong("DELETE", "/99999999999999999999", "400 '99999999999999999999' is no id of a node");
+        wrong("POST", "/0", "400 a node ID must be between 1 and 2147483647, not 0");
+        wrong("DELETE", "/0x1F", "404 node 31 is not a member");
+        wrong("DELETE", "/99999999999999999999", "400 '99999999999999999999' is not a valid node ID");
         wrong("POST", "/a", "400 POST adds a node");
         wrong("DELETE", "/a", "400 DELETE removes a node");
-        wrong("PUT", "/metrics", "405 /metrics is reserved; the key of this name is at /v1/kv/%2Fmetrics");
+        wrong("PUT", "/metrics", "405 /metrics is reserved; to access the key with this name, use /v1/kv/%2Fmetrics");
         wrong("PUT", "/metrics?x", "405 /metrics is reserved");
         wrong("PUT", "/health", "405 /health is reserved");
         wrong("DELETE", "/ready", "405 /ready is reserved");
-        wrong("GET", "/v1/other", "404 {\"error\":\"not-found\",\"message\":\"there is no /v1/other");
+        wrong("GET", "/v1/other", "404 {\"error\":\"not-found\",\"message\":\"unknown path /v1/other");
         wrong(
                 "POST",
                 "/v1/kv/a",
-                "405 {\"error\":\"not-allowed\",\"message\":\"this can be asked with PUT, GET, DELETE\"}");
-        wrong("PUT", "/v1/status", "405 {\"error\":\"not-allowed\",\"message\":\"this can be asked with GET\"}");
-        wrong("GET", "/v1/rpc", "405 {\"error\":\"not-allowed\",\"message\":\"this can be asked with POST\"}");
-        wrong("POST", "/v1/rpc", "400 {\"error\":\"malformed\",\"message\":\"the body is no request");
+                "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are PUT, GET, DELETE\"}");
+        wrong("PUT", "/v1/status", "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are GET\"}");
+        wrong("GET", "/v1/rpc", "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are POST\"}");
+        wrong("POST", "/v1/rpc", "400 {\"error\":\"malformed\",\"message\":\"the body is not a valid request");
         wrong("GET", "/v1/kv/%4", "400 {\"error\":\"malformed\",\"message\":\"'%4' ends within a percent-encoded byte");
         wrong(
                 "GET",
@@ -172,12 +172,12 @@ class HttpApiTest implements EmptyBackend {
         wrong(
                 "PUT",
                 "/v1/kv/a?expected=b",
-                "400 {\"error\":\"malformed\",\"message\":\"there is no parameter 'expected' here, only absent,"
+                "400 {\"error\":\"malformed\",\"message\":\"unknown parameter 'expected'; this route accepts absent,"
                         + " expect, revision, session, sequence");
         wrong(
                 "GET",
                 "/v1/kv/a?absent",
-                "400 {\"error\":\"malformed\",\"message\":\"there is no parameter 'absent' here, only consistency");
+                "400 {\"error\":\"malformed\",\"message\":\"unknown parameter 'absent'; this route accepts consistency");
         wrong("GET", "/" + "k".repeat(5000), "400 a key of 5001 bytes exceeds 4096");
     }
 
@@ -265,7 +265,7 @@ class HttpApiTest implements EmptyBackend {
         assertThat(askedHere).isEqualTo(new Watch(Bytes.EMPTY, 0, 100, 30_000_000_000L));
         next = new Done(new Result.Forgotten(40));
         assertThat(text(ask("GET", "/v1/watch")))
-                .startsWith("410 {\"error\":\"gone\",\"message\":\"changes up to revision 40 are forgotten here: ");
+                .startsWith("410 {\"error\":\"gone\",\"message\":\"changes up to revision 40 are no longer retained: ");
         next = new Outcome.Refused(KvReply.Reason.BUSY);
         assertThat(ask("GET", "/v1/watch").headers()).isEqualTo(Map.of("Retry-After", "1"));
     }
@@ -273,19 +273,19 @@ class HttpApiTest implements EmptyBackend {
     @Test
     void parameters_that_mean_nothing_are_refused() {
         String malformed = "400 {\"error\":\"malformed\",\"message\":\"";
-        wrong("PUT", "/v1/kv/a?absent&revision=3", malformed + "one condition at most");
-        wrong("PUT", "/v1/kv/a?session=3", malformed + "session and sequence come together");
-        wrong("PUT", "/v1/kv/a?revision=x", malformed + "parameter 'revision' is a number from 0 to ");
-        wrong("PUT", "/v1/kv/a?revision=-1", malformed + "parameter 'revision' is a number");
-        wrong("PUT", "/v1/kv/a?session=0&sequence=1", malformed + "parameter 'session' is a number from 1");
+        wrong("PUT", "/v1/kv/a?absent&revision=3", malformed + "use at most one condition");
+        wrong("PUT", "/v1/kv/a?session=3", malformed + "session and sequence must be used together");
+        wrong("PUT", "/v1/kv/a?revision=x", malformed + "parameter 'revision' must be a number from 0 to ");
+        wrong("PUT", "/v1/kv/a?revision=-1", malformed + "parameter 'revision' must be a number");
+        wrong("PUT", "/v1/kv/a?session=0&sequence=1", malformed + "parameter 'session' must be a number from 1");
         wrong(
                 "GET",
                 "/v1/kv/a?consistency=no",
-                malformed + "parameter 'consistency' is linearizable or lease or stale");
-        wrong("GET", "/v1/kv?limit=1001", malformed + "parameter 'limit' is a number from 1 to 1000, not '1001'");
-        wrong("GET", "/v1/kv?limit=1&limit=2", malformed + "parameter 'limit' is there twice");
-        wrong("GET", "/v1/watch?wait=61", malformed + "parameter 'wait' is a number from 0 to 60");
-        wrong("DELETE", "/v1/members/3?x", malformed + "there is no parameter here, so '?x' means nothing");
+                malformed + "parameter 'consistency' must be linearizable or lease or stale");
+        wrong("GET", "/v1/kv?limit=1001", malformed + "parameter 'limit' must be a number from 1 to 1000, not '1001'");
+        wrong("GET", "/v1/kv?limit=1&limit=2", malformed + "parameter 'limit' must not be repeated");
+        wrong("GET", "/v1/watch?wait=61", malformed + "parameter 'wait' must be a number from 0 to 60");
+        wrong("DELETE", "/v1/members/3?x", malformed + "unknown parameter in '?x'; this route accepts none");
         wrong("PUT", "/v1/kv", "405 ");
         wrong("PUT", "/v1/watch", "405 ");
         wrong("GET", "/v1/sessions", "405 ");
@@ -317,7 +317,7 @@ class HttpApiTest implements EmptyBackend {
         assertThat(asked).isEqualTo(new Promote(NodeId.of(2)));
         next = new Done(new Result.NotCaughtUp(12, 5_000));
         assertThat(text(ask("POST", "/v1/members/2/promote")))
-                .startsWith("409 {\"error\":\"conflict\",\"message\":\"it has not caught up")
+                .startsWith("409 {\"error\":\"conflict\",\"message\":\"the learner has not caught up")
                 .contains("known to have 12 of 5000 entries");
         asked = null;
         assertThat(ask("POST", "/v1/members/1/promote").status())
@@ -344,13 +344,13 @@ class HttpApiTest implements EmptyBackend {
         sample = sample(leader, null, 5_000, 4_990);
         operations("200 ok\n", "200 ready\n");
         sample = sample(null, null, 5_000, 4_990);
-        operations("200 ok\n", "503 this node knows of no leader\n");
+        operations("200 ok\n", "503 this node has no leader\n");
         sample = sample(leader, null, 5_000, 100);
-        operations("200 ok\n", "503 this node has still to apply 4900 entries\n");
+        operations("200 ok\n", "503 this node still has to apply 4900 entries\n");
         sample = sample(leader, "the disk failed", 5_000, 5_000);
         operations("503 the disk failed\n", "503 the disk failed\n");
         sample = null;
-        operations("503 this node does not answer\n", "503 this node does not answer\n");
+        operations("503 this node is not responding\n", "503 this node is not responding\n");
     }
 
     private void operations(String health, String ready) {
@@ -405,24 +405,24 @@ class HttpApiTest implements EmptyBackend {
     void what_cannot_be_is_not_asked_of_the_cluster() {
         assertThat(text(api.answer("POST", "/4", Bytes.utf8("127.0.0.1:9022"), Right.ADMINISTER)
                         .join()))
-                .isEqualTo("409 node 2 is at 127.0.0.1:9022 already\n");
-        String notFound = "404 {\"error\":\"not-found\",\"message\":\"node 4 is no member\"}";
+                .isEqualTo("409 node 2 already has the address 127.0.0.1:9022\n");
+        String notFound = "404 {\"error\":\"not-found\",\"message\":\"node 4 is not a member\"}";
         wrong("DELETE", "/v1/members/4", notFound);
         wrong("POST", "/v1/members/4/promote", notFound);
-        wrong("POST", "/v1/members/4/lead", "409 {\"error\":\"conflict\",\"message\":\"node 4 is no voter");
-        wrong("PUT", "/v1/members/0", "400 {\"error\":\"malformed\",\"message\":\"the id of a node is 1 to");
+        wrong("POST", "/v1/members/4/lead", "409 {\"error\":\"conflict\",\"message\":\"node 4 is not a voter");
+        wrong("PUT", "/v1/members/0", "400 {\"error\":\"malformed\",\"message\":\"a node ID must be between 1 and");
         wrong("PUT", "/v1/members/3", "400 {\"error\":\"malformed\",\"message\":\"'body' is not an address");
         wrong(
                 "PUT",
                 "/v1/members/3?voter",
-                "400 {\"error\":\"malformed\",\"message\":\"there is no parameter 'voter' here, only learner");
+                "400 {\"error\":\"malformed\",\"message\":\"unknown parameter 'voter'; this route accepts learner");
         wrong("GET", "/v1/members/3", "405 ");
         wrong("POST", "/v1/members/3/x", "404 ");
         wrong("GET", "/v1/members/3/lead", "405 ");
         membership = new Membership(Configuration.of(1), ADDRESSES, NodeId.of(1));
         wrong("DELETE", "/1", "409 node 1 is the last voter");
         membership = null;
-        wrong("DELETE", "/3", "503 this node does not know its cluster now");
+        wrong("DELETE", "/3", "503 this node does not currently know the cluster membership");
         wrong("GET", "/v1/members", "503 ");
     }
 

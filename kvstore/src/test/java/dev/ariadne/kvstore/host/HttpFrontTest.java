@@ -151,19 +151,19 @@ class HttpFrontTest implements EmptyBackend {
         get.outcome().complete(new Outcome.Refused(KvReply.Reason.BUSY));
         assertThat(client.answer()).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1\r\n");
         client.send("GET /\u00e9 HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(ISO_8859_1));
-        assertThat(client.answer()).startsWith("HTTP/1.1 400 ").endsWith("begins with a slash and is UTF-8\n");
+        assertThat(client.answer()).startsWith("HTTP/1.1 400 ").endsWith("must begin with a slash and be valid UTF-8\n");
     }
 
     @Test
     void what_is_no_request_is_refused_in_a_line_and_the_connection_ends() throws IOException {
-        refused("nonsense\r\n\r\n", "400 Bad Request", "this is no request of HTTP/1.1: ");
-        refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the target of a request begins with a slash");
-        refused("GET /a HTTP/2.0\r\n\r\n", "505 HTTP Version Not Supported", "this is HTTP/1.1, not HTTP/2.0");
-        refused("GET /a HTTP/1.1\r\nExpect: miracles\r\n\r\n", "417 Expectation Failed", "of expectations only");
+        refused("nonsense\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request: ");
+        refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the request target must begin with a slash");
+        refused("GET /a HTTP/2.0\r\n\r\n", "505 HTTP Version Not Supported", "this server supports HTTP/1.1, not HTTP/2.0");
+        refused("GET /a HTTP/1.1\r\nExpect: miracles\r\n\r\n", "417 Expectation Failed", "the only supported Expect");
         refused("GET /" + "a".repeat(300) + " HTTP/1.1\r\n\r\n", "414 ", "the request line exceeds 256 bytes");
         refused("GET /a HTTP/1.1\r\nA: " + "b".repeat(600) + "\r\n\r\n", "431 ", "the headers exceed 512 bytes");
-        refused("PUT /a HTTP/1.1\r\nContent-Length: -1\r\n\r\n", "400 Bad Request", "this is no request");
-        refused("PUT /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n", "400 Bad Request", "this is no request");
+        refused("PUT /a HTTP/1.1\r\nContent-Length: -1\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request");
+        refused("PUT /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n", "400 Bad Request", "malformed HTTP/1.1 request");
         assertThat(asked).isEmpty();
     }
 
@@ -256,14 +256,14 @@ class HttpFrontTest implements EmptyBackend {
         assertThat(fifth.answer())
                 .startsWith("HTTP/1.1 503 ")
                 .contains("Retry-After: 1\r\n")
-                .endsWith("there are 4 connections already\n");
+                .endsWith("too many connections: the limit is 4\n");
         assertThat(fifth.isClosed()).isTrue();
         Client sixth = new Client();
         sixth.send("GET /v1/kv/a HTTP/1.1\r\n\r\n");
         assertThat(sixth.answer())
                 .startsWith("HTTP/1.1 503 ")
                 .contains("Retry-After: 1\r\n")
-                .endsWith("{\"error\":\"not-done\",\"message\":\"there are 4 connections already\"}\n");
+                .endsWith("{\"error\":\"not-done\",\"message\":\"too many connections: the limit is 4\"}\n");
         assertThat(asked).hasSize(4);
         fifth.close();
         sixth.close();
@@ -286,7 +286,7 @@ class HttpFrontTest implements EmptyBackend {
         List<Asked> first = List.of(asked.take(), asked.take(), asked.take());
         Client fourth = new Client();
         fourth.send(put);
-        assertThat(fourth.answer()).startsWith("HTTP/1.1 503 ").contains("nothing was done: too much is being sent");
+        assertThat(fourth.answer()).startsWith("HTTP/1.1 503 ").contains("nothing was done: the total size of pending");
         first.forEach(each -> each.outcome().complete(new Outcome.Done(new Result.Written(1))));
         fourth.close();
         prompt = true;
@@ -325,7 +325,7 @@ class HttpFrontTest implements EmptyBackend {
         Client client = new Client();
         client.send("GET /a HTTP/1.1\r\n\r\n");
         asked.take().outcome().completeExceptionally(new IllegalStateException("oh"));
-        assertThat(client.answer()).startsWith("HTTP/1.1 500 ").contains("a mistake in the program: ");
+        assertThat(client.answer()).startsWith("HTTP/1.1 500 ").contains("internal error: ");
     }
 
     @Test

@@ -61,16 +61,16 @@ class HttpsFrontTest implements EmptyBackend {
             assertThat(say("GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n\r\n"))
                     .startsWith("HTTP/1.1 400 Bad Request\r\n")
                     .contains("content-type: application/json", "connection: close\r\n")
-                    .endsWith("\"this port speaks HTTPS, not plain HTTP: ask with https://\"}\n");
+                    .endsWith("\"this port speaks HTTPS, not plain HTTP: use https://\"}\n");
         }
         String line =
-                "a client at 127.0.0.1 speaks plain HTTP to the port for clients, which speaks HTTPS (--tls-cert)";
+                "a client at 127.0.0.1 sent plain HTTP to the client port, which requires HTTPS (--tls-cert)";
         assertThat(complaints).containsExactly(line);
         Thread.sleep(10_000);
         assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(100_000)))
                 .as("although it has sent much")
                 .startsWith("HTTP/1.1 400 ")
-                .endsWith("\r\n\r\nthis port speaks HTTPS, not plain HTTP: ask with https://\n");
+                .endsWith("\r\n\r\nthis port speaks HTTPS, not plain HTTP: use https://\n");
         assertThat(complaints).containsExactly(line, line);
         assertThat(say("\r\n\r\n")).as("this is neither").doesNotContain("HTTP");
     }

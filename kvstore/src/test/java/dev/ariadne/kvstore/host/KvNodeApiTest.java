@@ -100,7 +100,7 @@ class KvNodeApiTest extends KvNodeFixture {
             eventually("one more is one too many", () -> {
                 long start = System.nanoTime();
                 String answer = ask(1, "GET", "/k", "");
-                return answer.equals("503 nothing was done: too many requests wait already\n")
+                return answer.equals("503 nothing was done: too many requests are pending\n")
                         && System.nanoTime() - start < 1_000_000_000L;
             });
         } finally {

@@ -158,7 +158,7 @@ class KvNodeBackupTest extends KvNodeFixture {
         Path file = temporary.resolve("backup");
         assertThatThrownBy(() -> BackupCall.to(nobody).into(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("no node answers at " + nobody);
+                .hasMessageStartingWith("cannot reach a node at " + nobody);
         assertThat(file).doesNotExist();
     }
 }

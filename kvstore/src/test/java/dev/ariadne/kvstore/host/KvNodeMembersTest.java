@@ -29,7 +29,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     void a_fourth_node_joins_and_comes_back() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
-        refuses(joiner(), "node 4 is no member yet; add it first: curl -L http://127.0.0.1:");
+        refuses(joiner(), "node 4 is not a member yet; add it first: curl -L http://127.0.0.1:");
         assertThat(ask(2, "POST", "/4", "http://" + four.get(3))).isEqualTo("204 ");
         start(joiner());
         assertThat(ask(4, "GET", "/key", "")).isEqualTo("200 v");
@@ -52,8 +52,8 @@ class KvNodeMembersTest extends KvNodeFixture {
         assertThat(ask(1, "POST", "/4", four.get(3).toString())).isEqualTo("204 ");
         start(joiner());
         stopAndWipe(4);
-        refuses(joiner(), "node 4 has joined before, with another disk than " + data(4));
-        refuses(config(4, four), "at " + four.get(0) + " there is node 1 of a cluster that was not begun with");
+        refuses(joiner(), "node 4 previously joined with a different disk than " + data(4));
+        refuses(config(4, four), "node 1 at " + four.get(0) + " belongs to a cluster that was created with");
 
         assertThat(ask(1, "DELETE", "/4", "")).isEqualTo("204 ");
         assertThat(ask(1, "POST", "/4", four.get(3).toString())).isEqualTo("204 ");
@@ -66,9 +66,9 @@ class KvNodeMembersTest extends KvNodeFixture {
         startThree();
         eventually("all have said who they are", this::allAreKnown);
         stopAndWipe(3);
-        String beginning = data(3) + " is empty, but node 3 has been part of the cluster. What it promised is lost";
+        String beginning = data(3) + " is empty, but node 3 has been part of the cluster. The votes and entries";
         refuses(config(3, cluster), beginning);
-        refuses(joining(3, cluster), "node 3 has joined before, with another disk than " + data(3));
+        refuses(joining(3, cluster), "node 3 previously joined with a different disk than " + data(3));
     }
 
     @Test
@@ -88,9 +88,9 @@ class KvNodeMembersTest extends KvNodeFixture {
 
         assertThat(ask(1, "POST", "/3", cluster.get(2).toString())).isEqualTo("204 ");
         assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("204 ");
-        assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("404 node 3 is no member\n");
+        assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("404 node 3 is not a member\n");
         assertThat(ask(1, "DELETE", "/2", "")).isEqualTo("204 ");
-        assertThat(ask(1, "DELETE", "/1", "")).isEqualTo("409 node 1 is the last voter, and a cluster needs one\n");
+        assertThat(ask(1, "DELETE", "/1", "")).isEqualTo("409 node 1 is the last voter and cannot be removed\n");
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
     }
 
@@ -137,7 +137,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     @Test
     void a_node_joins_nobody_elses_cluster() throws Exception {
         startThree();
-        refuses(joining(4, four.subList(3, 4)), "node 4 cannot join: no member answers; ");
+        refuses(joining(4, four.subList(3, 4)), "node 4 cannot join: no member responded; ");
         Address there = new Address("127.0.0.1", 0);
         assertThat(ask(1, "POST", "/4", "127.0.0.1:9")).isEqualTo("204 ");
         refuses(

@@ -144,7 +144,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
         start(limited(1_000, 1, 10)); // and no other node, so that an operation lasts until its time is up
         assertThat(askedTwice("PUT", "/v1/kv/k"))
                 .allMatch(answer -> answer.startsWith("503 "))
-                .areExactly(1, saying("nothing was done: too many requests wait already"));
+                .areExactly(1, saying("nothing was done: too many requests are pending"));
     }
 
     @Test
@@ -154,7 +154,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         String nothing = "/v1/watch?prefix=other&after=1&wait=2";
         assertThat(askedTwice("GET", nothing))
-                .areExactly(1, saying("too many requests wait already"))
+                .areExactly(1, saying("too many requests are pending"))
                 .areExactly(1, saying("200 "));
         assertThat(ask(1, "GET", nothing.replace("wait=2", "wait=0"), ""))
                 .as("there is room again")

@@ -126,9 +126,8 @@ class KvNodeTest extends KvNodeFixture {
                 .toList();
         refuses(
                 config(1, elsewhere),
-                data(1) + " belongs to node 1 of a cluster with other addresses than " + elsewhere + ": " + cluster
-                        + ". If it is the wrong one, name another with --data. If all addresses have changed, begin a"
-                        + " cluster");
+                data(1) + " belongs to node 1 of a cluster with different addresses than " + elsewhere + ": " + cluster
+                        + ". If this is the wrong directory, select another with --data. If all addresses have changed," + " create a single-node cluster");
     }
 
     @Test
@@ -158,7 +157,7 @@ class KvNodeTest extends KvNodeFixture {
         try (Stream<Path> files = Files.list(data(1))) {
             files.filter(file -> !file.getFileName().toString().startsWith(".")).forEach(KvNodeTest::delete);
         }
-        refuses(config(1, cluster), data(1) + " is that of a node that has lost its log");
+        refuses(config(1, cluster), data(1) + " belongs to a node that has lost its log");
     }
 
     private static void delete(Path file) {

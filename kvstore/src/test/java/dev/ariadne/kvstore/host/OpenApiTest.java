@@ -66,7 +66,7 @@ class OpenApiTest implements EmptyBackend {
                             .as(path)
                             .containsExactlyInAnyOrderElementsOf(methods.keySet());
                 }
-                assertThat(answer.body().toUtf8()).doesNotContain("there is no /v1");
+                assertThat(answer.body().toUtf8()).doesNotContain("unknown path /v1");
             }
         });
     }
@@ -82,7 +82,7 @@ class OpenApiTest implements EmptyBackend {
             for (String name : all) {
                 HttpAnswer answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, Right.ADMINISTER)
                         .join();
-                boolean isUnknown = answer.body().toUtf8().contains("there is no parameter");
+                boolean isUnknown = answer.body().toUtf8().contains("unknown parameter");
                 assertThat(isUnknown).as(method + " " + path + "?" + name).isEqualTo(!parameters.contains(name));
             }
         }));

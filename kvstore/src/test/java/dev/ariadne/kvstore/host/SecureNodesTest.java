@@ -132,7 +132,7 @@ class SecureNodesTest extends KvNodeFixture {
         assertThat(client.execute(new Put(key, Bytes.utf8("v")))).isInstanceOf(Done.class);
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
-        denied("403: .*this is for administrators.*", () -> client.execute(new TransferLeadership(NodeId.of(1))));
+        denied("403: .*requires an administrator's token.*", () -> client.execute(new TransferLeadership(NodeId.of(1))));
         assertThat(client.execute(new Get(key))).as("it goes on").isInstanceOf(Done.class);
     }
 
@@ -145,9 +145,9 @@ class SecureNodesTest extends KvNodeFixture {
         HttpCalls wrong = HttpCalls.to(servers, token("0123456789abcdef-nobody"));
         Put put = new Put(Bytes.utf8("key"), Bytes.utf8("v"));
         long start = System.nanoTime();
-        denied("401: .*the token is none that is known here.*", () -> new BlockingKvClient(config, wrong).execute(put));
+        denied("401: .*invalid bearer token.*", () -> new BlockingKvClient(config, wrong).execute(put));
         BlockingKvClient empty = new BlockingKvClient(config, HttpCalls.to(servers, token(null)));
-        denied("401: .*a token is needed: Authorization: Bearer TOKEN.*", () -> empty.execute(put));
+        denied("401: .*a token is required: Authorization: Bearer TOKEN.*", () -> empty.execute(put));
         try (AsyncKvClient client = new AsyncKvClient(config, wrong)) {
             for (int i = 0; i < 2; i++) {
                 assertThatThrownBy(() -> client.execute(put).get(20, TimeUnit.SECONDS))
@@ -179,13 +179,13 @@ class SecureNodesTest extends KvNodeFixture {
                     .isEqualTo(keys);
         }
         BlockingKvClient empty = new BlockingKvClient(config, new BatchingCalls(HttpCalls.to(servers, token(null))));
-        denied("401: .*a token is needed.*", () -> empty.execute(new Put(keys.get(0), Bytes.EMPTY)));
+        denied("401: .*a token is required.*", () -> empty.execute(new Put(keys.get(0), Bytes.EMPTY)));
     }
 
     private static void denied(String pattern, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOf(DeniedException.class)
-                .hasMessageMatching("the server at 127.0.0.1:\\d+ answers " + pattern);
+                .hasMessageMatching("the server at 127.0.0.1:\\d+ returned " + pattern);
     }
 
     @Test
@@ -212,7 +212,7 @@ class SecureNodesTest extends KvNodeFixture {
     private void addFour() throws Exception {
         Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
         assertThat(ask(token(USER), 2, "POST", "/4", four.toString()))
-                .isEqualTo("403 this is for administrators: show a token or a certificate of one\n");
+                .isEqualTo("403 this request requires an administrator's token or certificate\n");
         assertThat(ask(token(ADMIN), 2, "POST", "/4", four.toString())).isEqualTo("204 ");
         KvNodeConfig plain = new KvNodeConfig(
                 4, four, cluster, true, new Address("127.0.0.1", 0), data(4), RAFT, KvNodeConfig.SERVER);
@@ -231,9 +231,9 @@ class SecureNodesTest extends KvNodeFixture {
     @Test
     void who_does_not_is_told_what_is_missing() throws Exception {
         startAll();
-        String needed = "401 a token is needed: Authorization: Bearer TOKEN\n";
-        String unknown = "401 the token is none that is known here\n";
-        String inJson = "401 {\"error\":\"unauthorized\",\"message\":\"the token is none that is known here\"}\n";
+        String needed = "401 a token is required: Authorization: Bearer TOKEN\n";
+        String unknown = "401 invalid bearer token\n";
+        String inJson = "401 {\"error\":\"unauthorized\",\"message\":\"invalid bearer token\"}\n";
         for (String target : List.of("/key", "/", "/v1x", "//v1/kv/key")) {
             assertThat(ask(token(null), 1, "PUT", target, "v")).isEqualTo(needed);
             assertThat(ask(token(USER + "x"), 1, "GET", target, "")).isEqualTo(unknown);
@@ -243,7 +243,7 @@ class SecureNodesTest extends KvNodeFixture {
         }
         assertThat(ask(token(USER), 1, "PUT", "/v1/members/4", "127.0.0.1:1"))
                 .isEqualTo("403 {\"error\":\"forbidden\",\"message\":"
-                        + "\"this is for administrators: show a token or a certificate of one\"}\n");
+                        + "\"this request requires an administrator's token or certificate\"}\n");
         everything_works();
     }
 
@@ -254,7 +254,7 @@ class SecureNodesTest extends KvNodeFixture {
         assertThat(ask(alice, 1, "PUT", "/key", "v")).isEqualTo("204 ");
         assertThat(ask(alice, 1, "DELETE", "/9", "")).startsWith("403 ");
         assertThat(ask(new Access(ours.context(ours.sign("admin")), null), 1, "DELETE", "/9", ""))
-                .isEqualTo("404 node 9 is no member\n");
+                .isEqualTo("404 node 9 is not a member\n");
         for (Signed bad : List.of(theirs.sign("alice"), ours.signExpired("alice"))) {
             SSLContext context = Pem.context(bad.certificate(), bad.key(), ours.certificate());
             assertThatThrownBy(() -> ask(new Access(context, USER), 1, "GET", "/key", ""))
@@ -267,8 +267,8 @@ class SecureNodesTest extends KvNodeFixture {
                 .build();
         assertThat(HttpClient.newHttpClient().send(plain, BodyHandlers.ofString()))
                 .returns(400, HttpResponse::statusCode)
-                .returns("this port speaks HTTPS, not plain HTTP: ask with https://\n", HttpResponse::body);
-        assertThat(events.get(1).refusals).anyMatch(line -> line.contains("127.0.0.1 speaks plain HTTP"));
+                .returns("this port speaks HTTPS, not plain HTTP: use https://\n", HttpResponse::body);
+        assertThat(events.get(1).refusals).anyMatch(line -> line.contains("127.0.0.1 sent plain HTTP"));
         everything_works();
     }
 
@@ -305,8 +305,8 @@ class SecureNodesTest extends KvNodeFixture {
             }
             return ready.contains("certificate");
         });
-        String line = "requests cannot be passed on to " + nodes.get(1).clients()
-                + ", since there is no secure connection: the certificate of CN=store for 127.0.0.2, elsewhere was rejected:"
+        String line = "cannot forward requests to " + nodes.get(1).clients()
+                + ", because the TLS handshake failed: the certificate of CN=store for 127.0.0.2, elsewhere was rejected:"
                 + " No subject alternative names matching IP address 127.0.0.1 found.";
         assertThat(ask(token(null), 2, "GET", "/ready", "")).startsWith("503 " + line);
         assertThat(events.get(2).refusals)
@@ -403,10 +403,10 @@ class SecureNodesTest extends KvNodeFixture {
         Path ca = ours.certificate();
         refuses(
                 listening(everywhere, here, files(null, null, null, tokens, false)),
-                "at 0.0.0.0:0 anybody could come as a node of the cluster: give --peer-cert, --peer-key and --peer-ca");
+                "listening at 0.0.0.0:0 would let any host connect as a cluster member: set --peer-cert, --peer-key and --peer-ca");
         refuses(
                 listening(here, everywhere, files(own.certificate(), own.key(), ca, null, false)),
-                "at 0.0.0.0:0 anybody could read and write: give --token-file, or --tls-cert, --tls-key and --client-ca");
+                "listening at 0.0.0.0:0 would let any host read and write: set --token-file, or --tls-cert, --tls-key and --client-ca");
         start(listening(everywhere, everywhere, files(own.certificate(), own.key(), ca, tokens, false)));
         nodes.remove(1).close();
         wipe(1);
@@ -426,10 +426,10 @@ class SecureNodesTest extends KvNodeFixture {
     @Test
     void flags_that_do_not_go_together_are_refused() {
         Path any = temporary.resolve("any");
-        says("--peer-cert, --peer-key and --peer-ca come together", any, null, null, null, null, null, null);
-        says("--tls-cert and --tls-key come together", null, null, null, any, null, null, null);
-        says("--tls-ca means nothing without --tls-cert", null, null, null, null, null, any, null);
-        says("--client-ca means nothing without --tls-cert", null, null, null, null, null, null, any);
+        says("--peer-cert, --peer-key and --peer-ca must be used together", any, null, null, null, null, null, null);
+        says("--tls-cert and --tls-key must be used together", null, null, null, any, null, null, null);
+        says("--tls-ca requires --tls-cert", null, null, null, null, null, any, null);
+        says("--client-ca requires --tls-cert", null, null, null, null, null, null, any);
     }
 
     private static void says(String line, Path... paths) {

@@ -97,6 +97,6 @@ class SurvivingDirectoryTest {
         try (FileDisk disk = FileDisk.open(joining)) {
             Bootstrap.format(disk, new Identity(7, NodeId.of(4), 12), AddressBook.EMPTY);
         }
-        assertThatThrownBy(() -> Backup.ofNode(joining, SESSIONS)).hasMessageContaining("has joined no cluster yet");
+        assertThatThrownBy(() -> Backup.ofNode(joining, SESSIONS)).hasMessageContaining("has not joined a cluster yet");
     }
 }

@@ -125,7 +125,7 @@ final class Cluster {
                 new WalOptions(1 << 20));
     }
 
-    /** One more machine, which is no member yet and knows nobody. */
+    /** One more machine, which is not a member yet and knows nobody. */
     Member join(long id) throws IOException {
         return add(NodeId.of(id), AddressBook.EMPTY);
     }

@@ -64,10 +64,10 @@ class NodeCommandTest {
         complains(USAGE, "'nonsense' is not an address", "--cluster", "nonsense");
         complains(USAGE, "--id 4 is out of range: --cluster has 1 addresses", "--id", "4");
         complains(USAGE, "port must be between 0 and 65535, but is 99999", "--cluster", "127.0.0.1:99999");
-        complains(USAGE, "an address is twice", "--cluster", "127.0.0.1:1,127.0.0.1:1");
+        complains(USAGE, "contains a duplicate address", "--cluster", "127.0.0.1:1,127.0.0.1:1");
         complains(USAGE, "'nonsense' is not an address", "--listen", "nonsense");
-        complains(USAGE, "node 1 at 127.0.0.1:1 is not among the first members", "--listen", "127.0.0.1:1");
-        complains(CANNOT_RUN, "node 1 cannot join: no member answers", "--join");
+        complains(USAGE, "node 1 at 127.0.0.1:1 is not one of the initial members", "--listen", "127.0.0.1:1");
+        complains(CANNOT_RUN, "node 1 cannot join: no member responded", "--join");
     }
 
     @Test
@@ -185,13 +185,13 @@ class NodeCommandTest {
         says("FILE:1: 'port 1' is not 'setting = value'", "port 1", Map.of());
         says("FILE:2: 'port' is set twice", "port = 1\nport = 1", Map.of());
         says("FILE:1: unknown setting 'config'", "config = x", Map.of());
-        says("waitingMax 0 is not positive", "waiting = 0", Map.of());
+        says("waitingMax must be positive, not 0", "waiting = 0", Map.of());
         says("snapshotEveryBytes is 0, but must be positive", "snapshot-mib = 0", Map.of());
-        says("the bound on connections, 0, is not positive", "connections = 0", Map.of());
-        says("the bound on operations under way, -1, is not positive", "operations = -1", Map.of());
-        says("the bound on watches, 0, is not positive", "", Map.of("ARIADNE_WATCHES", "0"));
+        says("the connection limit must be positive, not 0", "connections = 0", Map.of());
+        says("the limit on concurrent operations must be positive, not -1", "operations = -1", Map.of());
+        says("the limit on concurrent watches must be positive, not 0", "", Map.of("ARIADNE_WATCHES", "0"));
         says("--body-kib must be between 1 and 2097151, not 0", "body-kib = 0", Map.of());
-        says("1048576 bytes of all bodies together are less than those of one, 2102272", "bodies-mib = 1", Map.of());
+        says("(1048576 bytes) must not be less than the limit for one body (2102272 bytes)", "bodies-mib = 1", Map.of());
         complains(USAGE, "cannot read " + temporary + "/none: ", "--config", temporary + "/none");
     }
 

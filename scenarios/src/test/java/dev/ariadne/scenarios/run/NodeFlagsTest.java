@@ -42,7 +42,7 @@ class NodeFlagsTest {
         assertThat(command.execute(
                         "--listen", nobody, "--data", temporary.resolve("new").toString()))
                 .isEqualTo(CommandLine.ExitCode.USAGE);
-        assertThat(err.toString()).contains("is not among the first members");
+        assertThat(err.toString()).contains("is not one of the initial members");
     }
 
     /** What a node would run with. */

@@ -35,7 +35,7 @@ class NodeLogTest {
                     cluster,
                     left,
                     "WARN ariadne - node=%d term=\\d+ leader=" + first
-                            + " leader lost: not heard for an election timeout");
+                            + " leader lost: no message for an election timeout");
             int second =
                     whoSays(cluster, left, "WARN ariadne - node=%d peer=" + first + " peer does not answer: " + gone);
             cluster.kill(second);
@@ -43,7 +43,7 @@ class NodeLogTest {
             whoSays(
                     cluster,
                     left,
-                    "WARN ariadne - node=%d seconds=\\d+ no leader, so nothing can be read or written until a majority"
+                    "WARN ariadne - node=%d seconds=\\d+ no leader; reads and writes are unavailable until a majority"
                             + " of the voters is connected: .*" + gone);
         }
     }

@@ -169,7 +169,7 @@ class StoredDataTest {
         try (KvNode node = start(asking)) {
             String from = "http://" + node.clients();
             assertThat(run("backup", file.toString(), "--from", from)).isEqualTo(1);
-            assertThat(err.toString()).contains(" answers 401: ").hasLineCount(1);
+            assertThat(err.toString()).contains(" returned 401: ").hasLineCount(1);
             int code = 1;
             for (int i = 0; i < 100 && code != 0; i++) { // until it leads, a node alone has nothing to say
                 code = run("backup", file.toString(), "--from", from, "--token-file", tokens.toString());
@@ -188,11 +188,11 @@ class StoredDataTest {
         assertThat(run("backup", file.toString(), "--from", "http://127.0.0.1:1"))
                 .isEqualTo(1);
         assertThat(err.toString())
-                .startsWith("ariadne: no node answers at 127.0.0.1:1")
+                .startsWith("ariadne: cannot reach a node at 127.0.0.1:1")
                 .hasLineCount(1);
         assertThat(file).doesNotExist();
         assertThat(run("backup", backup(), "--from", "http://127.0.0.1:1")).isEqualTo(1);
-        assertThat(err.toString()).contains(backup() + " is there already");
+        assertThat(err.toString()).contains(backup() + " already exists");
     }
 
     /** As the launcher starts it: through a pipe into a reader that has soon seen enough. */
