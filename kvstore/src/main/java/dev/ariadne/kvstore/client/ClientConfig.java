@@ -6,14 +6,14 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 
 /**
- * How a {@link KvClient} goes about its work.
+ * The settings of a {@link KvClient}.
  *
- * @param nodes whom it may ask, until {@link KvClient#follow} says otherwise
- * @param operationNanos how long it tries before it gives an operation up
- * @param attemptNanos how long it waits for one reply
- * @param backoffNanosMin how long it waits at first after an attempt that failed; doubles with every further one
- * @param backoffNanosMax up to this
- * @param readsAnywhere whether reads go to a random node, to spread the load, rather than to where the leader seems to be
+ * @param nodes the nodes to contact, until {@link KvClient#follow} replaces them
+ * @param operationNanos the timeout for a whole operation, including retries
+ * @param attemptNanos the timeout for the reply to a single attempt
+ * @param backoffNanosMin the backoff after the first failed attempt; it doubles after each further failure
+ * @param backoffNanosMax the upper limit of the backoff
+ * @param readsAnywhere whether to spread reads over random nodes instead of sending them to the presumed leader
  */
 public record ClientConfig(
         List<NodeId> nodes,

@@ -21,66 +21,79 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's half of the protocol, without I/O: events go in, and each gives at most one {@link Action}. One operation at a
- * time.
+ * The client side of the store's protocol, as a state machine without I/O. The caller feeds it events, and each event
+ * yields at most one {@link Action}. A client runs one operation at a time.
  *
- * <p>An update is sent under a session and a sequence number, and again under the same two until an answer comes or time is up.
- * The session is opened when the first update needs it and belongs to this object alone: a client that restarts is another
- * client. A read has no effect and needs no session, what an operator asks may be done twice, and whoever keeps sessions of its own
- * has its commands sent as they are.
+ * <p>The client sends each update with a session ID and a sequence number, and retries with the same pair until it gets
+ * a result or the operation times out. It opens the session when the first update needs it. The session belongs to this
+ * object, so a restarted client is a new client.
  *
- * <p>Times are monotonic nanoseconds that never decrease.
+ * <p>Reads have no effect and administrative requests are idempotent, so neither needs a session. A caller that manages
+ * its own sessions can pass a {@link Command}, which the client sends unchanged.
+ *
+ * <p>All times are monotonic nanoseconds and must never decrease.
  */
 public final class KvClient {
     private final ClientConfig config;
     private final long id;
     private final RandomGenerator random;
 
-    /** Whom it may ask; never empty. */
+    /** The nodes to contact; never empty. */
     private List<NodeId> nodes;
 
-    /** Whom to ask next, except for reads that may go anywhere: the last one that answered, or the leader by hearsay. */
+    /**
+     * The presumed leader: the last node that returned a result, or the node named in the last leader hint. All
+     * requests go there, except for reads that any node may serve.
+     */
     private NodeId leader;
 
-    /** The open session, or zero. */
+    /** The ID of the open session, or zero if there is none. */
     private long session;
 
     /** The last sequence number used in {@link #session}. */
     private long sequence;
 
-    /** The last attempt sent, ever. */
+    /** The number of the last attempt sent, counted across all operations. */
     private long attempt;
 
     private @Nullable Call call;
 
-    /** The operation under way. Its commands are one that opens a session, if it needs one, and then its own. */
+    /**
+     * The state of the current operation. If the operation needs a session, it first sends a command that opens one.
+     */
     private static final class Call {
         final Operation operation;
         final boolean isAnywhere;
         final long deadline;
 
-        /** Whom to ask next. Invariant: {@link KvClient#leader}, unless the operation may go anywhere. */
+        /**
+         * The node to contact next. Invariant: equal to {@link KvClient#leader}, unless any node may serve the
+         * operation.
+         */
         NodeId target;
 
-        /** What is being sent. */
+        /** The request that is currently being attempted. */
         KvRequest.Body body = new Command.OpenSession();
 
-        /** The first attempt at {@link #body}; older ones do not matter any more. */
+        /** The number of the first attempt to send {@link #body}. Replies to earlier attempts are ignored. */
         long firstAttempt;
 
-        /** Attempts at {@link #body} that were not refused: each may have arrived, or still will. */
+        /**
+         * The attempts to send {@link #body} that no server has refused. Each of them may have arrived or may still
+         * arrive.
+         */
         final TreeSet<Long> unrefused = new TreeSet<>();
 
-        /** Whether the last attempt waits for its reply; otherwise the client pauses before the next. */
+        /** True while the client waits for the reply to the last attempt; false while it backs off. */
         boolean inFlight;
 
-        /** When to stop waiting for the reply, or pausing. */
+        /** The time at which the attempt times out or the backoff ends. */
         long alarm;
 
-        /** Length of the next pause, before jitter. */
+        /** The length of the next backoff, before jitter. */
         long backoffNanos;
 
-        /** Whether the last attempt went where a refusal had pointed; two in a row may be a circle. */
+        /** Whether the last attempt followed a leader hint. Following two hints in a row could lead in a circle. */
         boolean followedHint;
 
         KvReply.@Nullable Reason lastRefusal;
@@ -93,7 +106,11 @@ public final class KvClient {
         }
     }
 
-    /** @param id that no client had before, not even an earlier life of this one */
+    /**
+     * Creates an idle client.
+     *
+     * @param id an ID that no client has used before, including earlier incarnations of this client
+     */
     public KvClient(ClientConfig config, long id, RandomGenerator random) {
         this.config = config;
         this.id = id;
@@ -106,7 +123,7 @@ public final class KvClient {
         return call == null;
     }
 
-    /** From now on asks these instead of those it was configured with, since the cluster has changed. Between operations. */
+    /** Replaces the nodes to contact after a membership change. Call this only between operations. */
     public void follow(List<NodeId> members) {
         checkState(call == null, "another operation is in progress");
         checkArgument(!members.isEmpty(), "the list of nodes must not be empty");
@@ -116,17 +133,17 @@ public final class KvClient {
         }
     }
 
-    /** When {@link #wake} has something to do; {@code Long.MAX_VALUE} while idle. */
+    /** Returns the time at which {@link #wake} must next be called, or {@code Long.MAX_VALUE} if the client is idle. */
     public long nextWake() {
         return call == null ? Long.MAX_VALUE : Math.min(call.deadline, call.alarm);
     }
 
-    /** Begins an operation, which may take the configured time; the one before must have finished. */
+    /** Starts an operation with the configured timeout. The previous operation must have finished. */
     public Optional<Action> start(long now, Operation operation) {
         return start(now, operation, config.operationNanos());
     }
 
-    /** Begins an operation, which may take so long; the one before must have finished. */
+    /** Starts an operation with the given timeout. The previous operation must have finished. */
     public Optional<Action> start(long now, Operation operation, long nanosMax) {
         checkArgument(nanosMax > 0, "the operation timeout must be positive, not %s ns", nanosMax);
         checkState(call == null, "another operation is in progress");
@@ -139,7 +156,9 @@ public final class KvClient {
         return begin(started, now, opensSession ? new Command.OpenSession() : body(operation));
     }
 
-    /** Takes a reply, which may be late, repeated or meant for an earlier life. */
+    /**
+     * Handles a reply. Late replies, duplicates and replies to an earlier incarnation of the client are safe to pass.
+     */
     public Optional<Action> onReply(long now, NodeId from, KvReply reply) {
         long answered = reply.id().attempt();
         if (call == null || reply.id().client() != id || answered < call.firstAttempt || answered > attempt) {
@@ -160,7 +179,7 @@ public final class KvClient {
         }
     }
 
-    /** The connection to a node is gone, and with it the reply if one was awaited from there; the request may have arrived. */
+    /** Handles a lost connection to a node. No reply will come on that connection, but the request may have arrived. */
     public Optional<Action> onDisconnected(long now, NodeId from) {
         if (call == null || !call.inFlight || !call.target.equals(from)) {
             return Optional.empty();
@@ -168,7 +187,7 @@ public final class KvClient {
         return elsewhereLater(call, now);
     }
 
-    /** Does what is due: gives up, stops waiting or tries again. */
+    /** Handles timers: times out the operation or the current attempt, or sends the next attempt after a backoff. */
     public Optional<Action> wake(long now) {
         if (call == null || now < nextWake()) {
             return Optional.empty();
@@ -189,11 +208,11 @@ public final class KvClient {
                 sequence = 0;
                 return now < call.deadline ? begin(call, now, body(call.operation)) : giveUp(call);
             }
-            return Optional.empty(); // no answer to what was asked
+            return Optional.empty(); // this result does not match the request
         }
         boolean isLost = result instanceof Result.SessionExpired || result instanceof Result.Superseded;
         if (isLost && call.operation instanceof KvOperation) {
-            session = 0; // with it went the only record of what the earlier attempts did
+            session = 0; // the session held the only record of the earlier attempts
             return finish(new Outcome.Unknown());
         }
         return finish(new Outcome.Done(result));
@@ -214,8 +233,9 @@ public final class KvClient {
     }
 
     /**
-     * After so many attempts goes anywhere: who stays busy for so long may lead nobody any more but those who name it, and nodes that were
-     * removed may name one another, or send back whoever comes from the next. Only a leader refuses a change.
+     * Switches to a random node once the backoff has reached its maximum, so that the client cannot stay stuck. A node
+     * that is busy for that long may be a deposed leader, and removed nodes may redirect the client to each other in a
+     * cycle. {@code CHANGE_REFUSED} is exempt, because only a leader returns it.
      */
     private void turnAstray(Call call) {
         if (call.backoffNanos >= config.backoffNanosMax() && call.lastRefusal != KvReply.Reason.CHANGE_REFUSED) {
@@ -254,7 +274,7 @@ public final class KvClient {
         return Optional.of(new Send(call.target, new KvRequest(new RequestId(id, attempt), call.body)));
     }
 
-    /** How long an answer may take because it was asked to. */
+    /** Returns the extra time that the request allows the server to take: a watch's wait time, and otherwise zero. */
     private static long patience(Object asked) {
         return asked instanceof KvOperation.Watch watch ? watch.waitNanos() : 0;
     }
@@ -288,7 +308,10 @@ public final class KvClient {
         return Optional.empty();
     }
 
-    /** Time is up. What was never sent, or refused each time, has no effect; about anything else nothing is known. */
+    /**
+     * Ends the operation at its deadline. If it was never sent or every attempt was refused, it had no effect.
+     * Otherwise its outcome is unknown.
+     */
     private Optional<Action> giveUp(Call call) {
         boolean sent = !(call.body instanceof Command.OpenSession && call.operation instanceof KvOperation);
         return finish(

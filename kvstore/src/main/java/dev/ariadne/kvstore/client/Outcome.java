@@ -4,18 +4,22 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import org.jspecify.annotations.Nullable;
 
-/** How an operation ended, as far as its client can know. */
+/** The outcome of an operation, as far as the client can determine it. */
 public sealed interface Outcome {
-    /** It took effect once, between start and end. */
+    /** The operation took effect exactly once, between its start and its end. */
     record Done(Result result) implements Outcome {}
 
     /**
-     * It had no effect and never will: every attempt was refused, or none was made for want of a session.
+     * The operation had no effect and never will. Either every attempt was refused, or the operation was never sent
+     * because no session could be opened.
      *
-     * @param last the last refusal, or null if no server said anything
+     * @param last the reason for the last refusal, or null if no server refused a request
      */
     record Refused(KvReply.@Nullable Reason last) implements Outcome {}
 
-    /** It may have taken effect, may still do so once at any later time, or never will. */
+    /**
+     * The operation is indeterminate: it may have taken effect, may take effect once at any later time, or may never do
+     * so.
+     */
     record Unknown() implements Outcome {}
 }

@@ -1,4 +1,7 @@
-/** The client's half of the protocol: retries that take effect once, and outcomes that never claim more than is known. */
+/**
+ * The client side of the store's protocol. Retried updates take effect at most once, and each operation ends as done,
+ * refused or unknown.
+ */
 @NullMarked
 package dev.ariadne.kvstore.client;
 

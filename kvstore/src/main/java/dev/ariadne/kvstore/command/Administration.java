@@ -6,13 +6,13 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 
-/** What an operator asks of the cluster. Each may be asked again without harm. */
+/** An administrative request to the cluster. All such requests are safe to retry. */
 public sealed interface Administration extends Operation, KvRequest.Body {
     /**
-     * Changes who takes part; done once it is applied. The result is {@link Result.MembersChanged}, or {@link Result.NoMajority} if nothing
-     * was changed, because no majority of those who would vote then is there.
+     * Changes the membership. The result is {@link Result.MembersChanged} once the change has been applied. If the new
+     * configuration would not have a responsive majority, nothing changes and the result is {@link Result.NoMajority}.
      *
-     * @param contacts of the new members
+     * @param contacts the contact details of the new members
      */
     record ChangeMembers(Transition transition, List<Single> changes, AddressBook contacts) implements Administration {
         public ChangeMembers {
@@ -25,9 +25,12 @@ public sealed interface Administration extends Operation, KvRequest.Body {
         }
     }
 
-    /** Gives a learner a vote if it has caught up, since one that has not would only stand in the way of a majority. */
+    /** Promotes a learner to voter, but only if it has caught up. A lagging voter could block commits. */
     record Promote(NodeId learner) implements Administration {}
 
-    /** Asks the leader to hand over to a voter; done as soon as the leader has been told. */
+    /**
+     * Asks the leader to transfer leadership to a voter. The request completes as soon as the leader has started the
+     * transfer.
+     */
     record TransferLeadership(NodeId to) implements Administration {}
 }

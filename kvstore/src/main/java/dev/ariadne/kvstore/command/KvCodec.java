@@ -28,9 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands, results, requests and replies as bytes. */
+/** Encodes and decodes commands, results, requests and replies. */
 public final class KvCodec {
-    /** No sealed form is longer: room for a key, two values and what surrounds them. */
+    /** The maximum length of a {@link Sealed} form: one key, two values and their framing. */
     public static final int FORM_BYTES_MAX = KvOperation.KEY_BYTES_MAX + 2 * KvOperation.VALUE_BYTES_MAX + 128;
 
     private static final int PAIR_BYTES_MIN = 2 * Integer.BYTES + Long.BYTES;
@@ -43,7 +43,7 @@ public final class KvCodec {
 
     private KvCodec() {}
 
-    /** What the log stores; never empty. */
+    /** Encodes a command as the payload of a log entry. The result is never empty. */
     public static Bytes encode(Command command) {
         ByteWriter out = Sealed.begin(COMMAND);
         write(out, (KvRequest.Body) command);
@@ -192,7 +192,7 @@ public final class KvCodec {
         };
     }
 
-    /** One level, whatever the bytes say: they must not decide how deep the stack grows. */
+    /** Reads a put or a delete. Conditions cannot nest, so the input cannot cause unbounded recursion. */
     private static Update readUnconditional(ByteReader in) throws CodecException {
         int tag = in.uint8("tag");
         return switch (tag) {

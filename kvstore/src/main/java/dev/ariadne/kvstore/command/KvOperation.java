@@ -6,32 +6,33 @@ import dev.ariadne.raft.log.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user asks of the store. Keys and values are bytes, and every key has a revision: the index of the entry that set it last.
+ * An operation on the store's data. Keys and values are byte strings. Every key has a revision, which is the index of
+ * the log entry that last set it.
  */
 public sealed interface KvOperation extends Operation {
-    /** Longest key, in bytes. */
+    /** The maximum length of a key, in bytes. */
     int KEY_BYTES_MAX = 4 << 10;
 
-    /** Longest value, in bytes. */
+    /** The maximum length of a value, in bytes. */
     int VALUE_BYTES_MAX = 1 << 20;
 
-    /** Most pairs on a page, and most changes in the answer to a watch. */
+    /** The maximum number of pairs on a page, and of changes in the result of a watch. */
     int PAGE_MAX = 1000;
 
-    /** An operation on one key that may change it, and so has to take effect once however often it is sent. */
+    /** An operation that may modify one key. It must take effect at most once, even if it is retried. */
     sealed interface Update extends KvOperation {
         Bytes key();
     }
 
-    /** An operation that changes nothing. */
+    /** An operation that does not modify the store. */
     sealed interface Read extends KvOperation, KvRequest.Body {
-        /** Whether it shows all that took effect before it began. */
+        /** Returns whether the read is guaranteed to see every update that took effect before the read started. */
         default boolean isLinearizable() {
             return true;
         }
     }
 
-    /** Reads a value: what the last update left that took effect before. */
+    /** Reads the current value of a key. */
     record Get(Bytes key) implements Read {
         public Get {
             checkKey(key);
@@ -39,10 +40,11 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Reads the pairs whose keys begin with a prefix, in ascending order, as of one moment; a page is cut where it holds enough.
+     * Reads one page of the pairs whose keys start with a prefix, in ascending key order. A page is a consistent
+     * snapshot. It may contain fewer than {@code limit} pairs if the values are large.
      *
-     * @param after the last key of the page before; null for the first page
-     * @param limit most pairs, 1 to {@link #PAGE_MAX}
+     * @param after the last key of the previous page, or null for the first page
+     * @param limit the maximum number of pairs, from 1 to {@link #PAGE_MAX}
      */
     record Range(Bytes prefix, @Nullable Bytes after, int limit) implements Read {
         public Range {
@@ -55,12 +57,13 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Waits for changes of keys that begin with a prefix, and reads them in the order in which they took effect, none left out. Whoever
-     * asks again after the revision of the answer misses nothing, on whichever node. A node answers from what it has applied.
+     * Waits for changes to keys that start with a prefix, and returns them in the order in which they took effect,
+     * without gaps. A node serves a watch from the state that it has applied. A client that continues after the
+     * result's revision misses no change, even if it switches to another node.
      *
-     * @param after a revision; later changes are asked for
-     * @param limit most changes, 1 to {@link #PAGE_MAX}
-     * @param waitNanos how long to wait for the first one before the answer is that there is none
+     * @param after only changes after this revision are returned
+     * @param limit the maximum number of changes, from 1 to {@link #PAGE_MAX}
+     * @param waitNanos how long to wait for the first change before returning an empty result
      */
     record Watch(Bytes prefix, long after, int limit, long waitNanos) implements Read {
         public Watch {
@@ -70,7 +73,7 @@ public sealed interface KvOperation extends Operation {
             checkArgument(waitNanos >= 0, "a wait of %s ns", waitNanos);
         }
 
-        /** The same after another revision. */
+        /** Returns a copy of this watch that starts after the given revision. */
         public Watch from(long revision) {
             return new Watch(prefix, revision, limit, waitNanos);
         }
@@ -82,8 +85,8 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Reads for which a lease of the leader will do. As long as clocks differ by no more than was declared it shows what any other read
-     * shows; without a lease it is one.
+     * A read that the leader may serve under its lease, without contacting a quorum. It is linearizable as long as
+     * clock drift stays within the configured bound. If the leader has no lease, it serves the read like any other.
      */
     record Leased(Read read) implements Read {
         public Leased {
@@ -91,7 +94,10 @@ public sealed interface KvOperation extends Operation {
         }
     }
 
-    /** Reads what the node that is asked has applied, be it old; costs no word of the leader, and works without one. */
+    /**
+     * Reads the local state of the node that receives the request, which may be out of date. It does not involve the
+     * leader and works even if there is none.
+     */
     record Stale(Read read) implements Read {
         public Stale {
             checkArgument(read instanceof Get || read instanceof Range, "%s is stale already", read);
@@ -103,7 +109,7 @@ public sealed interface KvOperation extends Operation {
         }
     }
 
-    /** Sets a value, whatever there was. */
+    /** Sets the value of a key unconditionally. */
     record Put(Bytes key, Bytes value) implements Update {
         public Put {
             checkKey(key);
@@ -111,7 +117,7 @@ public sealed interface KvOperation extends Operation {
         }
     }
 
-    /** Removes a key; one that is absent stays so. */
+    /** Deletes a key. Deleting an absent key has no effect. */
     record Delete(Bytes key) implements Update {
         public Delete {
             checkKey(key);
@@ -119,9 +125,9 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Sets a value if the present one is as expected.
+     * Sets the value of a key if its current value equals the expected one.
      *
-     * @param expected the present value, or null for an absent key
+     * @param expected the expected value, or null if the key must be absent
      */
     record CompareAndSet(Bytes key, @Nullable Bytes expected, Bytes value) implements Update {
         public CompareAndSet {
@@ -134,9 +140,9 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Carries out an update if the key is still as it was.
+     * Executes an update if the key has the given revision.
      *
-     * @param revision of the key, or zero if it is to be absent
+     * @param revision the expected revision, or zero if the key must be absent
      * @param then a {@link Put} or a {@link Delete}
      */
     record IfRevision(long revision, Update then) implements Update {

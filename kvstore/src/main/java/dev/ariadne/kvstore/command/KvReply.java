@@ -3,36 +3,39 @@ package dev.ariadne.kvstore.command;
 import dev.ariadne.raft.membership.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What a server says to a {@link KvRequest}. */
+/** A server's reply to a {@link KvRequest}. */
 public sealed interface KvReply {
     RequestId id();
 
-    /** What was asked is done: a command is committed and applied. */
+    /** The request was executed. For a command, this means that it is committed and applied. */
     record Done(RequestId id, Result result) implements KvReply {}
 
     /**
-     * What was asked was not done, and this request will never have an effect.
+     * The request was not executed and will never take effect.
      *
-     * @param leader who may take it, if the server knows
+     * @param leader the node to try instead, or null if the server does not know the leader
      */
     record Refused(RequestId id, Reason reason, @Nullable NodeId leader) implements KvReply {}
 
-    /** The command may have been applied, may still be, or never will: the server cannot tell. */
+    /**
+     * The server cannot determine the outcome. The command may have been applied, may be applied later, or may never
+     * be.
+     */
     record Unknown(RequestId id) implements KvReply {}
 
-    /** Why a server refuses. */
+    /** The reason why a server refused a request. */
     enum Reason {
         NOT_LEADER(1),
-        /** Too much is waiting already. */
+        /** Too many requests are pending. */
         BUSY(2),
         /** The server has failed or was stopped. */
         STOPPED(3),
-        /** Membership or leadership cannot be changed like this, or not while another change is under way. */
+        /** The membership change or leadership transfer is invalid, or another change is in progress. */
         CHANGE_REFUSED(4),
-        /** The leader has no room on its disk. */
+        /** The leader's disk is full. */
         DISK_FULL(5);
 
-        /** Stands for the reason in encoded form. */
+        /** The code that represents this reason on the wire. */
         final int code;
 
         Reason(int code) {

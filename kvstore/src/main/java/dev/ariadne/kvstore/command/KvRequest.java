@@ -1,10 +1,12 @@
 package dev.ariadne.kvstore.command;
 
 /**
- * What a client sends to a server. The transport may lose, delay and reorder requests; it must not repeat one, since a refusal
- * is final only if no second copy can arrive.
+ * A request from a client to a server. The transport may lose, delay and reorder requests. It must not duplicate them,
+ * because a refusal is only final if no second copy of the request can arrive.
  */
 public record KvRequest(RequestId id, Body body) {
-    /** What is asked: a command for the log, a read, which needs no entry, or something about the cluster itself. */
+    /**
+     * The content of a request: a command for the log, a read (which needs no log entry), or an administrative request.
+     */
     public sealed interface Body permits Command, KvOperation.Read, Administration {}
 }

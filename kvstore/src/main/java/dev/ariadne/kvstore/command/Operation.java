@@ -1,4 +1,4 @@
 package dev.ariadne.kvstore.command;
 
-/** What can be asked of the store and be answered by one {@link Result}. */
+/** Any operation that a client can execute. Each operation produces one {@link Result}. */
 public sealed interface Operation permits KvOperation, Command, Administration {}

@@ -1,10 +1,10 @@
 package dev.ariadne.kvstore.command;
 
 /**
- * Names one attempt of one client, so that an answer finds it.
+ * Identifies one attempt of one client, so that the client can match a reply to its request.
  *
- * @param client unique to one life of a client: after a restart it is another
- * @param attempt rises with every request that the client sends
+ * @param client identifies one incarnation of a client; a restarted client has a new ID
+ * @param attempt increases with every request that the client sends
  */
 public record RequestId(long client, long attempt) {
     @Override

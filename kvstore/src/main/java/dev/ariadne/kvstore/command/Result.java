@@ -7,9 +7,13 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to what was asked: mostly what the machine says to a {@link Command} that it applied. */
+/** The result of an {@link Operation}. Most results come from the state machine when it applies a {@link Command}. */
 public sealed interface Result {
-    /** @param session names the session in every later command */
+    /**
+     * A session was opened.
+     *
+     * @param session the session ID to use in later commands
+     */
     record SessionOpened(long session) implements Result {
         public SessionOpened {
             checkArgument(session > 0, "session %s is not positive", session);
@@ -17,9 +21,9 @@ public sealed interface Result {
     }
 
     /**
-     * The answer to {@link KvOperation.Put}.
+     * The result of a {@link KvOperation.Put}.
      *
-     * @param revision of the key from now on
+     * @param revision the new revision of the key
      */
     record Written(long revision) implements Result {
         public Written {
@@ -27,13 +31,17 @@ public sealed interface Result {
         }
     }
 
-    /** @param existed whether there was something to delete */
+    /**
+     * The result of a {@link KvOperation.Delete}.
+     *
+     * @param existed whether the key existed
+     */
     record Deleted(boolean existed) implements Result {}
 
     /**
-     * The expectation held, and the new value is set.
+     * A compare-and-set found the expected value and set the new one.
      *
-     * @param revision of the key from now on
+     * @param revision the new revision of the key
      */
     record Swapped(long revision) implements Result {
         public Swapped {
@@ -42,36 +50,37 @@ public sealed interface Result {
     }
 
     /**
-     * The expectation did not hold, and nothing changed.
+     * A compare-and-set did not find the expected value and changed nothing.
      *
-     * @param actual the present value, or null for an absent key
+     * @param actual the current value, or null if the key is absent
      */
     record NotSwapped(@Nullable Bytes actual) implements Result {}
 
     /**
-     * The key has another revision than {@link KvOperation.IfRevision} names, and nothing changed.
+     * The key does not have the revision that {@link KvOperation.IfRevision} requires, and nothing changed.
      *
-     * @param actual the present revision, or zero for an absent key
+     * @param actual the current revision, or zero if the key is absent
      */
     record RevisionDiffers(long actual) implements Result {}
 
     /**
-     * What was read.
+     * The result of a {@link KvOperation.Get}.
      *
-     * @param value null for an absent key
-     * @param revision of the key; zero for an absent one
+     * @param value the value, or null if the key is absent
+     * @param revision the revision of the key, or zero if the key is absent
      */
     record Value(@Nullable Bytes value, long revision) implements Result {}
 
-    /** A key that is set, and what to. */
+    /** A key with its value and revision. */
     record Pair(Bytes key, Bytes value, long revision) {}
 
     /**
-     * Part of a {@link KvOperation.Range}.
+     * One page of a {@link KvOperation.Range}.
      *
-     * @param pairs in ascending order of their keys
-     * @param more whether others follow after the last one
-     * @param revision what was applied when it was read: a watch after it misses nothing that is not here
+     * @param pairs the pairs, in ascending key order
+     * @param more whether more pairs follow this page
+     * @param revision the applied index at which the page was read. A watch after this revision returns every later
+     *     change.
      */
     record Page(List<Pair> pairs, boolean more, long revision) implements Result {
         public Page {
@@ -80,18 +89,18 @@ public sealed interface Result {
     }
 
     /**
-     * What an entry did to a key.
+     * A change that a log entry made to a key.
      *
-     * @param value null if it removed the key
+     * @param value the new value, or null if the key was deleted
      * @param revision the index of the entry
      */
     record Change(Bytes key, @Nullable Bytes value, long revision) {}
 
     /**
-     * The answer to {@link KvOperation.Watch}.
+     * The result of a {@link KvOperation.Watch}.
      *
-     * @param changes in the order in which they took effect; empty if there was none in time
-     * @param revision after which to ask for more
+     * @param changes the changes in the order in which they took effect; empty if the wait timed out
+     * @param revision the revision after which the next watch should continue
      */
     record Changes(List<Change> changes, long revision) implements Result {
         public Changes {
@@ -100,33 +109,41 @@ public sealed interface Result {
     }
 
     /**
-     * The node knows no longer what changed so long ago. Whoever watches reads all there is and goes on after that.
+     * The node no longer retains the changes that a watch requested. The client should read the range again and watch
+     * after the revision of that read.
      *
-     * @param oldest the revision after which it still knows everything
+     * @param oldest the revision after which the node still has all changes
      */
     record Forgotten(long oldest) implements Result {}
 
-    /** The session is unknown or was evicted. This entry had no effect; what an earlier entry of the operation did is lost. */
+    /**
+     * The session is unknown or was evicted. This entry had no effect, but an earlier attempt at the operation may have
+     * had one.
+     */
     record SessionExpired() implements Result {}
 
-    /** A later operation of the session was applied before. This entry had no effect; an earlier one may have had. */
+    /**
+     * The session has already applied a later operation. This entry had no effect, but an earlier attempt at the
+     * operation may have had one.
+     */
     record Superseded() implements Result {}
 
-    /** The change of the membership is in force. */
+    /** The membership change has been applied. */
     record MembersChanged() implements Result {}
 
     /**
-     * The learner was not given a vote: it lags too far behind, or was not heard lately.
+     * The learner was not promoted, because it lags too far behind or has not responded recently.
      *
-     * @param match what is known of it: it has the log up to here
-     * @param commit of the leader
+     * @param match the last log index that the learner is known to have
+     * @param commit the leader's commit index
      */
     record NotCaughtUp(long match, long commit) implements Result {}
 
     /**
-     * The members were not changed: of those who would vote then, no majority is there, and without one nothing could be changed again.
+     * The membership was not changed, because the new configuration would not have a responsive majority. Such a
+     * configuration could not commit anything, not even a change that reverts it.
      *
-     * @param missing who would have to be there: those who did not answer, or have not caught up
+     * @param missing the voters of the new configuration that did not respond or have not caught up
      */
     record NoMajority(List<NodeId> missing) implements Result {
         public NoMajority {
@@ -134,6 +151,6 @@ public sealed interface Result {
         }
     }
 
-    /** The leader knows that it is to hand over. */
+    /** The leader has started the leadership transfer. */
     record TransferBegun() implements Result {}
 }

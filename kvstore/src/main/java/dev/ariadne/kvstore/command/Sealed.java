@@ -6,32 +6,40 @@ import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import java.util.zip.CRC32C;
 
-/** The envelope around every encoded form: kind and version in front, and a CRC-32C over everything before it at the end. */
+/**
+ * The envelope of every encoded value, which is called a form. A form consists of a kind byte, a version byte, the
+ * contents, and a CRC-32C of all preceding bytes.
+ */
 public final class Sealed {
-    /** 2: keys have revisions. */
+    /** Version 2 added key revisions. */
     private static final byte VERSION = 2;
 
     private static final int HEADER_BYTES = 2;
 
     private Sealed() {}
 
-    /** Reads the contents of a form. What its constructors reject with an {@code IllegalArgumentException} is damage too. */
+    /**
+     * Decodes the contents of a form. An {@code IllegalArgumentException} from a constructor is also treated as
+     * corruption.
+     */
     @FunctionalInterface
     public interface Body<T> {
         T read(ByteReader in) throws CodecException;
     }
 
-    /** Begins a form, whose contents are to be written next; {@code kind} is an ASCII letter. */
+    /** Starts a form and returns the writer for its contents. {@code kind} must be an ASCII letter. */
     public static ByteWriter begin(char kind) {
         return new ByteWriter().int8(kind).int8(VERSION);
     }
 
-    /** Ends a form. */
+    /** Completes a form by appending its checksum. */
     public static Bytes seal(ByteWriter out) {
         return Bytes.wrap(out.int32(checksum(out.array(), out.length())).toByteArray());
     }
 
-    /** Opens a form of this kind and reads all of its contents. */
+    /**
+     * Verifies the checksum, kind and version of a form, and decodes it. {@code body} must consume all of the contents.
+     */
     public static <T> T open(char kind, Bytes sealed, Body<T> body) throws CodecException {
         try {
             ByteReader in = contents(kind, sealed.toByteArray());

@@ -1,8 +1,8 @@
 /**
- * What can be asked of the store and what it answers, as records and as bytes.
+ * The store's operations, requests, replies and results, and their binary encoding.
  *
- * <p>Every encoded form is sealed: its kind, a version, its contents and a CRC-32C. One that was damaged anywhere is refused
- * as a whole.
+ * <p>Every encoded value consists of its kind, a version, its contents and a CRC-32C. The decoder rejects the whole
+ * value if any part of it is corrupt.
  */
 @NullMarked
 package dev.ariadne.kvstore.command;

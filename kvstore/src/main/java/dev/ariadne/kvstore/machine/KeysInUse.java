@@ -8,19 +8,22 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The keys of a machine at work: a write-back cache before the immutable tree. Each change of that copies a path through it, which a key that
- * is written again and again costs only once.
+ * A write-back cache in front of the state machine's immutable tree of keys. Every update of the tree copies a path
+ * through it. With the cache, a frequently written key incurs that cost only once.
  */
 final class KeysInUse {
-    /** Few enough to be put into the tree within a few milliseconds, and to keep little of what they replace from being freed. */
+    /**
+     * Small enough that writing the cache back takes a few milliseconds, and that the superseded values in the tree use
+     * little memory.
+     */
     static final int CHANGED_MAX = 2_048;
 
-    /** A longer value goes straight into the tree: beside it a path costs next to nothing. */
+    /** Longer values bypass the cache, because copying a path is cheap compared with handling the value. */
     static final int VALUE_BYTES_MAX = 1_024;
 
     private TreePMap<Bytes, Stored> tree;
 
-    /** What {@link #tree} does not have yet, the oldest first. */
+    /** The updates that {@link #tree} does not contain yet, oldest first. */
     private final Map<Bytes, Stored> changed = new LinkedHashMap<>();
 
     KeysInUse(TreePMap<Bytes, Stored> tree) {
@@ -48,7 +51,7 @@ final class KeysInUse {
         tree = tree.minus(key);
     }
 
-    /** All of them, as they are now. */
+    /** Writes the cache back and returns the up-to-date tree. */
     TreePMap<Bytes, Stored> tree() {
         writeBack(0);
         return tree;

@@ -28,9 +28,12 @@ import java.util.Iterator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs committed entries over a {@link KvState}: a pure function of the entries, with no time and no chance. */
+/**
+ * The store's state machine, which applies committed log entries. Its {@link KvState} depends only on the entries,
+ * never on time or randomness.
+ */
 public final class KvMachine {
-    /** As in {@link KvState}, like the next three. */
+    /** This field and the next three correspond to the components of {@link KvState}. */
     private long applied;
 
     private long digest;
@@ -40,10 +43,11 @@ public final class KvMachine {
     private final RecentChanges recent;
 
     /**
-     * A machine that has applied nothing.
+     * Creates an empty state machine.
      *
-     * @param sessionsMax most open sessions; part of the state, hence the same on all replicas and for ever
-     * @param changesMax most changes that are remembered for those who watch
+     * @param sessionsMax the maximum number of open sessions. It is part of the replicated state, so it must be the
+     *     same on all replicas and must never change.
+     * @param changesMax the maximum number of changes to retain for watches
      */
     public KvMachine(int sessionsMax, int changesMax) {
         KvState initial = KvState.initial(sessionsMax);
@@ -52,16 +56,17 @@ public final class KvMachine {
         recent = new RecentChanges(changesMax);
     }
 
-    /** The present state; it stays as it is while the machine goes on. */
+    /** Returns the current state as an immutable value, which later entries do not affect. */
     public KvState state() {
         return new KvState(applied, digest, keys.tree(), sessions.table());
     }
 
     /**
-     * Applies the next entry.
+     * Applies the next log entry.
      *
-     * @return what its command led to; null for an entry without one, which is a leader's own
-     * @throws IllegalStateException if the entry does not decode. The replica cannot go on: to skip it would be to diverge
+     * @return the result of the entry's command, or null if the entry has no command, such as a leader's no-op entry
+     * @throws IllegalStateException if the entry cannot be decoded. The replica must then stop, because it would
+     *     diverge if it skipped the entry.
      */
     public @Nullable Result apply(Entry entry) {
         long index = entry.index();
@@ -72,7 +77,7 @@ public final class KvMachine {
         return result;
     }
 
-    /** Reads what all entries up to the last applied one left; a watch does not wait. */
+    /** Executes a read against the applied state. A watch returns immediately, even if there are no changes. */
     public Result read(Read read) {
         if (read instanceof Get get) {
             Stored stored = keys.get(get.key());
@@ -90,17 +95,17 @@ public final class KvMachine {
         }
     }
 
-    /** The state after the last applied entry, in pieces that are made when they are read. */
+    /** Returns a snapshot of the current state. Its pieces are encoded lazily, during iteration. */
     public Iterable<Bytes> snapshot() {
         KvState frozen = state();
         return () -> KvSnapshot.write(frozen);
     }
 
     /**
-     * Replaces the whole state.
+     * Replaces the whole state with a snapshot.
      *
-     * @throws IllegalStateException if the snapshot is damaged, ends at another entry or was made with another bound on
-     *     sessions; the state is as before
+     * @throws IllegalStateException if the snapshot is corrupt, does not end at {@code lastIndex} or has a different
+     *     session limit. The state is then unchanged.
      */
     public void restore(long lastIndex, Iterator<Bytes> pieces) {
         try {
@@ -144,7 +149,7 @@ public final class KvMachine {
         }
     }
 
-    /** Executes an update unless it or a later one of its session was executed before. */
+    /** Executes an update, unless its session has already executed this sequence number or a higher one. */
     private Result once(long index, Command.InSession command) {
         Session session = sessions.get(command.session());
         if (session == null) {
@@ -185,7 +190,7 @@ public final class KvMachine {
         }
     }
 
-    /** Sets a key, or removes it. To remove what is not there is no change. */
+    /** Sets a key, or deletes it if the value is null. Deleting an absent key is not recorded as a change. */
     private void set(long index, Bytes key, @Nullable Bytes value) {
         if (value != null) {
             keys.put(key, new Stored(value, index));
@@ -197,7 +202,9 @@ public final class KvMachine {
         recent.add(new Change(key, value, index));
     }
 
-    /** In one piece, which is hashed faster than its parts. */
+    /**
+     * Extends the digest with one entry and its result. Hashing one buffer is faster than hashing the parts separately.
+     */
     private static long chain(long digest, long index, Bytes command, @Nullable Result result) {
         Bytes answer = result == null ? Bytes.EMPTY : KvCodec.encode(result);
         ByteBuffer link = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + command.length() + answer.length());

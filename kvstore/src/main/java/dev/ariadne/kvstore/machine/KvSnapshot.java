@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
 /**
- * A {@link KvState} as bytes: a header with the numbers of what follows, each pair of the map and each session in ascending
- * order, all of them sealed forms. The bytes are a function of the state alone.
+ * Encodes and decodes a {@link KvState}. A snapshot is a sequence of {@link Sealed} forms: a header with the counts,
+ * then the key-value pairs, then the sessions, each in ascending order. Equal states produce identical bytes.
  */
 final class KvSnapshot {
     private static final char HEADER = 'H';

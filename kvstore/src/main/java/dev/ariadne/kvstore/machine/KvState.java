@@ -8,34 +8,35 @@ import java.util.Iterator;
 import org.pcollections.TreePMap;
 
 /**
- * The whole state of a {@link KvMachine} after some entry, as an immutable value.
+ * The complete, immutable state of a {@link KvMachine} after a log entry.
  *
- * @param applied index of that entry; zero before the first
- * @param digest of every entry so far and its result, chained: replicas that agree at an index agree on all before
+ * @param applied the index of that entry, or zero before the first entry
+ * @param digest a hash chain over all entries and their results. Replicas that have the same digest at an index also
+ *     agree on all earlier entries.
  * @param map the keys and values
- * @param sessions who may retry what
+ * @param sessions the client sessions, which deduplicate retries
  */
 public record KvState(long applied, long digest, TreePMap<Bytes, Stored> map, Sessions sessions) {
     /**
-     * Reads what {@link KvMachine#snapshot} has written.
+     * Decodes a snapshot from {@link KvMachine#snapshot}.
      *
-     * @throws CodecException if it is damaged
+     * @throws CodecException if the snapshot is corrupt
      */
     public static KvState read(Iterator<Bytes> pieces) throws CodecException {
         return KvSnapshot.read(pieces);
     }
 
-    /** Before the first entry. */
+    /** Returns the state before the first entry. */
     static KvState initial(int sessionsMax) {
         return new KvState(0, 0, TreePMap.empty(), Sessions.none(sessionsMax));
     }
 
-    /** In pieces, as {@link #read} takes them. */
+    /** Encodes this state in the format that {@link #read} accepts. */
     public Iterator<Bytes> pieces() {
         return KvSnapshot.write(this);
     }
 
-    /** The same after more entries, which changed nothing. */
+    /** Returns a copy of this state with a higher applied index. */
     public KvState movedTo(long index) {
         checkArgument(index >= applied, "index %s is before %s", index, applied);
         return new KvState(index, digest, map, sessions);

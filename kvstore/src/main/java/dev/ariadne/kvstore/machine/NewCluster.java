@@ -10,26 +10,27 @@ import dev.ariadne.raft.storage.Image;
 import dev.ariadne.raft.storage.SnapshotFile;
 import java.io.IOException;
 
-/** Begins a new cluster with what another has left. */
+/** Initializes a new cluster with the data of an old one. */
 public final class NewCluster {
     /**
-     * How far the revisions of a new cluster are ahead of those that it begins with: further than any cluster has come since. Clients remember
-     * revisions and sessions that a backup does not know; none of them may mean something else afterwards.
+     * The gap between the last restored revision and the first new one. Clients may remember revisions and session IDs
+     * that the old cluster issued after the backup. The gap is larger than any cluster could have advanced, so the new
+     * cluster never reuses them.
      */
     private static final long GAP = 1L << 40;
 
     private NewCluster() {}
 
-    /** What the first entry of a new cluster comes after, if the state that it begins with ends with this one. */
+    /** Returns the entry after which the new cluster's log starts, given the last entry of the restored state. */
     public static EntryId beginning(EntryId last) {
         return new EntryId(last.term(), last.index() + GAP);
     }
 
     /**
-     * The store as the disk of a node has it.
+     * Rebuilds the store's state from the snapshot and log on a node's disk.
      *
-     * @param image what the disk says
-     * @param upTo the last entry that counts; not before the end of the newest snapshot
+     * @param image the recovered contents of the disk
+     * @param upTo the last index to apply; must not be less than the index of the newest snapshot
      */
     public static KvState state(Disk disk, Image image, long upTo, int sessionsMax) throws IOException {
         KvMachine machine = new KvMachine(sessionsMax, 1);
@@ -48,9 +49,9 @@ public final class NewCluster {
     }
 
     /**
-     * Formats the disk of one of the first replicas of a new cluster.
+     * Formats the disk of one of the initial members of a new cluster.
      *
-     * @param beginning its first members, and the entry that it comes after
+     * @param beginning the initial membership, and the entry after which the log starts
      */
     public static void format(Disk disk, Identity self, Snapshot beginning, KvState state) throws IOException {
         Bootstrap.restore(

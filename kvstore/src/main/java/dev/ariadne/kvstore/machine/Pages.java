@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Cuts pages out of a state. */
+/** Builds the pages of a range read. */
 final class Pages {
-    /** Of keys and values on one page, unless it is one pair that has more. */
+    /** The maximum total size of the keys and values on a page. A single larger pair still gets a page of its own. */
     static final long BYTES_MAX = KvOperation.VALUE_BYTES_MAX;
 
     private Pages() {}

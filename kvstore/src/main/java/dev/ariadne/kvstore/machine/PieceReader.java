@@ -6,11 +6,11 @@ import dev.ariadne.raft.log.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 
-/** Finds in {@link RecordPieces} the records again, however the pieces are cut. */
+/** Reassembles the records that {@link RecordPieces} wrote, regardless of the piece boundaries. */
 final class PieceReader {
     private final Iterator<Bytes> pieces;
 
-    /** What is left of the piece in hand. */
+    /** The unread part of the current piece. */
     private ByteBuffer left = ByteBuffer.allocate(0);
 
     PieceReader(Iterator<Bytes> pieces) {

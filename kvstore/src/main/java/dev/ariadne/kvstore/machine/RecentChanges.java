@@ -13,26 +13,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last changes that a machine has applied, for those who watch. It is no part of the state: replicas that came to the same state
- * by other ways, one by a snapshot, remember more or less of how it came about, and say so.
+ * Retains the most recent changes for watches. The changes are not part of the replicated state. Replicas with the same
+ * state may retain different amounts of history, for example after installing a snapshot. A watch that needs older
+ * changes gets {@link Result.Forgotten}.
  */
 final class RecentChanges {
-    /** Of keys and values that are kept for nothing else. */
+    /** The maximum total size of the retained keys and values. */
     private static final long BYTES_MAX = 16 << 20;
 
     private final int max;
 
-    /** A ring of {@link #count} changes from {@link #start} on, null elsewhere. Its length is a power of two. */
+    /**
+     * A ring buffer of {@link #count} changes from {@link #start} on. Other slots are null. The length is a power of
+     * two.
+     */
     private @Nullable Change[] ring = new @Nullable Change[16];
 
     private int start;
 
-    /** Invariant: at most {@link #max}, and if more than one, at most {@link #BYTES_MAX} in all. Their revisions rise. */
+    /**
+     * Invariant: at most {@link #max}. If there is more than one change, their total size is at most
+     * {@link #BYTES_MAX}. Their revisions are strictly increasing.
+     */
     private int count;
 
     private long bytes;
 
-    /** All changes after this revision are remembered. */
+    /** All changes after this revision are retained. */
     private long since;
 
     RecentChanges(int max) {
@@ -65,7 +72,7 @@ final class RecentChanges {
         since = oldest.revision();
     }
 
-    /** A snapshot took the place of everything. */
+    /** Discards all changes, because a snapshot at the given revision has replaced the state. */
     void restart(long revision) {
         Arrays.fill(ring, null);
         count = 0;
@@ -82,7 +89,7 @@ final class RecentChanges {
         start = 0;
     }
 
-    /** Where the change is, or would be, that comes so many after the oldest. */
+    /** Returns the slot of the i-th oldest change. */
     private int place(int i) {
         return (start + i) & (ring.length - 1);
     }
@@ -91,7 +98,7 @@ final class RecentChanges {
         return Verify.verifyNotNull(ring[place(i)], "there is no change %s of %s", i, count);
     }
 
-    /** How many are remembered up to a revision. */
+    /** Returns the number of retained changes at or before the given revision. */
     private int countUpTo(long revision) {
         int low = 0;
         int high = count;
@@ -111,7 +118,11 @@ final class RecentChanges {
                 + (change.value() == null ? 0L : change.value().length());
     }
 
-    /** @param applied the last applied entry */
+    /**
+     * Returns the retained changes that match a watch.
+     *
+     * @param applied the index of the last applied entry
+     */
     Result after(Watch watch, long applied) {
         if (watch.after() < since) {
             return new Result.Forgotten(since);

@@ -5,13 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** Records, each behind its length, poured into pieces of one size; only the last is shorter. */
+/**
+ * Concatenates length-prefixed records and splits them into pieces of equal size. Only the last piece may be shorter.
+ */
 final class RecordPieces implements Iterator<Bytes> {
     static final int PIECE_BYTES = 64 << 10;
 
     private final Iterator<Bytes> records;
 
-    /** What is left of the record in hand. */
+    /** The part of the current record that has not been emitted yet. */
     private ByteBuffer left = ByteBuffer.allocate(0);
 
     RecordPieces(Iterator<Bytes> records) {

@@ -8,14 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** The table of open sessions, as an immutable value. A full table forgets the session whose last use is the oldest. */
+/**
+ * An immutable table of the open client sessions. When the table is full, it evicts the least recently used session.
+ */
 public final class Sessions {
     /**
-     * What is remembered of a session.
+     * The state of one session.
      *
-     * @param lastUse index of the last entry that named it
-     * @param sequence of its last operation; zero before the first
-     * @param result of that operation; {@link Result.SessionOpened} before the first
+     * @param lastUse the index of the last entry that used the session
+     * @param sequence the sequence number of the last operation, or zero before the first
+     * @param result the result of that operation, or {@link Result.SessionOpened} before the first
      */
     public record Session(long lastUse, long sequence, Result result) {}
 
@@ -24,8 +26,8 @@ public final class Sessions {
     private final TreePMap<Long, Session> byId;
 
     /**
-     * Names by last use; null as long as the table is not full, when nobody is forgotten and to keep them in order would be of no use.
-     * Invariant: the same sessions as in {@link #byId}, which are at most {@link #max}.
+     * The session IDs by last use. Null until the table is full, because the order is only needed for eviction.
+     * Invariant: contains the same sessions as {@link #byId}, at most {@link #max}.
      */
     private final @Nullable TreePMap<Long, Long> byLastUse;
 
@@ -35,7 +37,7 @@ public final class Sessions {
         this.byLastUse = byLastUse;
     }
 
-    /** An empty table that will hold at most {@code max} sessions; the same on all replicas. */
+    /** Returns an empty table for at most {@code max} sessions. The limit must be the same on all replicas. */
     static Sessions none(int max) {
         checkArgument(max > 0, "the maximum number of sessions must be positive, not %s", max);
         return new Sessions(max, TreePMap.empty(), null);
@@ -49,17 +51,20 @@ public final class Sessions {
         return byId.size();
     }
 
-    /** The session of this name, or null if it never was or was forgotten. */
+    /** Returns the session with the given ID, or null if it never existed or was evicted. */
     public @Nullable Session get(long id) {
         return byId.get(id);
     }
 
-    /** All sessions by name, in ascending order. */
+    /** Returns all sessions in ascending order of their IDs. */
     public Map<Long, Session> byId() {
         return byId;
     }
 
-    /** This table with a new or changed session, and without the oldest one if that is one too many. */
+    /**
+     * Returns a copy with the session added or replaced. If that exceeds the limit, the least recently used session is
+     * evicted.
+     */
     Sessions with(long id, Session session) {
         TreePMap<Long, Session> ids = byId.plus(id, session);
         if (ids.size() < max) {

@@ -6,27 +6,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of a machine at work. Each write changes one, and a client that goes on writing changes the same one again and again: what
- * they are by now is kept aside, and put into the immutable {@link Sessions} when somebody looks at these.
+ * A write-back cache in front of the immutable {@link Sessions} table. Every write updates a session, and a busy client
+ * updates the same session repeatedly. The cache is written back only when the whole table is needed.
  */
 final class SessionsInUse {
     private Sessions table;
 
-    /** Invariant: all of these are in {@link #table}, as they were before. */
+    /** The updated sessions. Invariant: {@link #table} contains an older version of each. */
     private final Map<Long, Session> changed = new LinkedHashMap<>();
 
     SessionsInUse(Sessions table) {
         this.table = table;
     }
 
-    /** The session of this name, or null if it never was or was forgotten. */
+    /** Returns the session with the given ID, or null if it never existed or was evicted. */
     @Nullable
     Session get(long id) {
         Session last = changed.get(id);
         return last == null ? table.get(id) : last;
     }
 
-    /** Sets a session. A new one may make the table forget another, for which it must know when each was used. */
+    /** Adds or updates a session. Adding may evict another session, so the table first needs the latest use of each. */
     void put(long id, Session session) {
         if (get(id) == null) {
             table = table().with(id, session);
@@ -35,7 +35,7 @@ final class SessionsInUse {
         }
     }
 
-    /** All of them, as they are now. */
+    /** Writes the cache back and returns the up-to-date table. */
     Sessions table() {
         if (!changed.isEmpty()) {
             for (Map.Entry<Long, Session> each : changed.entrySet()) {

@@ -1,11 +1,15 @@
 /**
- * The replicated state machine: a sorted map and the sessions that make retries take effect once (§6.3 of the dissertation).
+ * The replicated state machine: a sorted map, and the client sessions that deduplicate retries (§6.3 of the Raft
+ * dissertation).
  *
- * <p>The state is an immutable value, so a snapshot is a reference to it and costs nothing until it is written. Where we differ
- * from the dissertation: a session has one outstanding operation, so that one remembered result is enough; sessions end by
- * number and order of use rather than by time, since replicas share a log and not a clock.
+ * <p>The state is immutable, so taking a snapshot only copies a reference. The cost comes when the snapshot is written.
  *
- * <p>A revision is the index of an entry, so it costs no counter, rises with every change and means the same on every replica.
+ * <p>The sessions differ from the dissertation in two ways. A session has at most one outstanding operation, so it
+ * stores only one result. Sessions are evicted in least-recently-used order instead of expiring, because replicas share
+ * a log but not a clock.
+ *
+ * <p>A revision is the index of a log entry. It therefore needs no separate counter, increases with every change, and
+ * is the same on every replica.
  */
 @NullMarked
 package dev.ariadne.kvstore.machine;

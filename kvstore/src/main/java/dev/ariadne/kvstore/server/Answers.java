@@ -4,7 +4,10 @@ import dev.ariadne.kvstore.command.KvReply;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** Replies that are to be handed out: never while the node is at work, since a receiver may ask for more. */
+/**
+ * Queues replies for later delivery. A reply callback may submit another request, so it must not run while the Raft
+ * node is processing an input.
+ */
 final class Answers {
     private record Answer(Consumer<KvReply> to, KvReply reply) {}
 
@@ -14,7 +17,7 @@ final class Answers {
         queue.add(new Answer(to, reply));
     }
 
-    /** Hands out what there is to say, also what is added meanwhile. */
+    /** Delivers all queued replies, including those that the callbacks add. */
     void deliver() {
         for (Answer answer = queue.poll(); answer != null; answer = queue.poll()) {
             answer.to().accept(answer.reply());

@@ -32,18 +32,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of the store: a {@link RaftNode} that runs a {@link KvMachine}, and the clients that wait for it. Updates
- * go through the log; reads wait until the leader has confirmed that it leads (§8), on whichever replica they are asked of.
+ * One replica of the store. It combines a {@link RaftNode}, its {@link KvMachine} and the pending client requests.
+ * Updates go through the log. Any replica can serve a linearizable read, once the leader has confirmed its leadership
+ * (§8 of the Raft paper).
  *
- * <p>Not thread-safe. Whoever owns it calls {@link #flush} after one or more inputs, and {@link #wake} when {@link #nextWake}
- * says so; replies to requests that have to wait are given inside {@code flush} and {@link #stop}. Times are monotonic
- * nanoseconds.
+ * <p>This class is not thread-safe. The owner must call {@link #flush} after one or more inputs, and {@link #wake} at
+ * the time that {@link #nextWake} returns. Replies that are not available immediately are delivered during
+ * {@code flush} and {@link #stop}. All times are monotonic nanoseconds.
  */
 public final class KvServer {
-    /** Ticks between two looks for learners that are to vote: what is proposed for one is mostly over by then. */
+    /**
+     * The number of ticks between checks for learners to promote. The previous promotion has usually finished by then.
+     */
     private static final int ADMISSION_TICKS = 5;
 
-    /** Of what the server asks itself. */
+    /** The ID of the requests that the server submits itself. */
     private static final RequestId NOBODY = new RequestId(0, 0);
 
     private final ServerConfig config;
@@ -56,33 +59,37 @@ public final class KvServer {
     private final RaftNode node;
     private final VoterChanges changes;
 
-    /** Ticks until learners that are to vote are looked for. */
+    /** The number of ticks until the next check for learners to promote. */
     private int admissionTicks = ADMISSION_TICKS;
 
-    /** Why it was stopped, or null while it runs. */
+    /** The reason why the server was stopped, or null while it is running. */
     private @Nullable String stopped;
 
-    /** Makes the replica that runs a machine, recovered from its disk. */
+    /** Recovers the Raft node from its disk and connects it to the given state machine. */
     @FunctionalInterface
     public interface Starter {
         RaftNode start(StateMachine machine) throws IOException;
     }
 
     /**
-     * What an observer may see; nothing in it changes afterwards.
+     * An immutable view of the server, for monitoring and tests.
      *
-     * @param status of the replica
-     * @param waiting how many updates wait for their entry
-     * @param state of the machine, with the index of the last applied entry and the digest of all of them
+     * @param status the status of the Raft node
+     * @param waiting the number of updates whose entries have not been applied yet
+     * @param state the state of the state machine, including its applied index and digest
      */
     public record Inspection(Status status, int waiting, KvState state) {}
 
-    /** @throws IOException if the replica cannot be recovered */
+    /**
+     * Creates a server and recovers its replica.
+     *
+     * @throws IOException if the replica cannot be recovered
+     */
     public KvServer(ServerConfig config, Starter starter) throws IOException {
         this(config, starter, Buggify.OFF);
     }
 
-    /** As the other, under test. */
+    /** Creates a server with fault injection points, for tests. */
     public KvServer(ServerConfig config, Starter starter, Buggify buggify) throws IOException {
         this.config = config;
         this.buggify = buggify;
@@ -92,10 +99,10 @@ public final class KvServer {
     }
 
     /**
-     * Takes a request.
+     * Handles a client request.
      *
-     * @param reply gets one reply, within this call or later. If the server is dropped without {@link #stop}, it may never
-     *     get one
+     * @param reply called once, during this call or later. It may never be called if the server is discarded without
+     *     {@link #stop}.
      */
     public void request(long now, KvRequest request, Consumer<KvReply> reply) {
         if (failure() != null) {
@@ -118,7 +125,10 @@ public final class KvServer {
         }
     }
 
-    /** Proposes what changes something; a change of who votes when it is known that a majority will be there after it. */
+    /**
+     * Proposes an update or a membership change. A change of voters first waits until the new majority is known to
+     * respond.
+     */
     private void change(long now, KvRequest request, Consumer<KvReply> reply) {
         if (request.body() instanceof Administration.ChangeMembers members
                 && changes.take(now, request, members, reply)) {
@@ -149,7 +159,7 @@ public final class KvServer {
         }
     }
 
-    /** Gives a vote to a learner that has caught up and was added for that. */
+    /** Promotes a learner that has caught up and was added for automatic promotion. */
     private void admit(long now) {
         if (--admissionTicks > 0) {
             return;
@@ -199,7 +209,7 @@ public final class KvServer {
         }
     }
 
-    /** Who asked this, if it is a watch that waits, does not wait any more. */
+    /** Ends the pending watch with this request ID, if there is one, because its client has disconnected. */
     public void leave(RequestId id) {
         watches.leave(id);
         answers.deliver();
@@ -227,7 +237,7 @@ public final class KvServer {
         } else if (result instanceof ProposeResult.Refused refused) {
             reply.accept(new KvReply.Refused(request.id(), reason(refused.reason()), refused.leader()));
         } else if (result instanceof ProposeResult.Forwarded) {
-            reply.accept(new KvReply.Unknown(request.id())); // it is under way, and nobody will say what became of it
+            reply.accept(new KvReply.Unknown(request.id())); // a forwarded proposal never reports its outcome
         } else {
             throw new AssertionError(result);
         }
@@ -243,7 +253,7 @@ public final class KvServer {
         }
     }
 
-    /** Takes a message from another replica. */
+    /** Handles a message from another replica. */
     public void receive(long now, Message message) {
         if (stopped == null) {
             node.receive(now, message);
@@ -251,14 +261,14 @@ public final class KvServer {
         }
     }
 
-    /** The connection to another replica is gone. */
+    /** Handles a lost connection to another replica. */
     public void disconnected(long now, NodeId peer) {
         if (stopped == null) {
             node.disconnected(now, peer);
         }
     }
 
-    /** Lets time pass up to now. */
+    /** Advances the server's timers to the given time. */
     public void wake(long now) {
         if (stopped == null) {
             long tick = node.nextWake();
@@ -273,12 +283,14 @@ public final class KvServer {
         }
     }
 
-    /** When {@link #wake} has something to do; {@code Long.MAX_VALUE} for never. */
+    /**
+     * Returns the time at which {@link #wake} must next be called, or {@code Long.MAX_VALUE} if the server has stopped.
+     */
     public long nextWake() {
         return failure() == null ? node.nextWake() : Long.MAX_VALUE;
     }
 
-    /** Does the work that the inputs so far have made, and answers whom it concerns. */
+    /** Performs the work that the preceding inputs have caused, and delivers the replies that are ready. */
     public void flush() {
         if (stopped == null) {
             node.flush();
@@ -292,7 +304,10 @@ public final class KvServer {
         answers.deliver();
     }
 
-    /** Takes no more part in anything. Whoever waits for an update learns that its outcome is unknown. */
+    /**
+     * Stops the server permanently. Pending updates get {@link KvReply.Unknown}, and other pending requests are
+     * refused.
+     */
     public void stop(String reason) {
         if (stopped == null) {
             stopped = reason;
@@ -308,32 +323,35 @@ public final class KvServer {
         watches.refuseAll();
     }
 
-    /** Why it serves nobody any more; null while it does. */
+    /** Returns the reason why the server has stopped or failed, or null while it is running. */
     public @Nullable String failure() {
         return stopped == null ? node.failure() : stopped;
     }
 
-    /** The replica inside, to be looked at only: inputs go through the server. */
+    /** Returns the Raft node, for inspection only. All inputs must go through the server. */
     public RaftNode node() {
         return node;
     }
 
-    /** The state after the last applied entry, in pieces that are made when they are read, on any thread; taking it costs nothing. */
+    /**
+     * Returns a snapshot of the applied state without copying it. The pieces are encoded lazily, and any thread may
+     * iterate over them.
+     */
     public Iterable<Bytes> snapshot() {
         return machine.snapshot();
     }
 
-    /** How many reads wait for the leader's word. */
+    /** Returns the number of reads that are waiting for the leader's confirmation. */
     public int waitingReads() {
         return reads.size();
     }
 
-    /** How many watches wait for a change. */
+    /** Returns the number of watches that are waiting for a change. */
     public int waitingWatches() {
         return watches.size();
     }
 
-    /** A view for observers; taking it changes nothing. */
+    /** Returns a view of the server. This call has no observable side effects. */
     public Inspection inspect() {
         return new Inspection(node.status(), waiting.size(), machine.state());
     }
@@ -355,11 +373,11 @@ public final class KvServer {
         } else if (result != null) {
             return new KvReply.Done(id, result);
         }
-        // this is what the leader made of a change that could not be carried out
+        // The leader replaced a membership change that it could not accept with an empty entry.
         return new KvReply.Refused(id, KvReply.Reason.CHANGE_REFUSED, node.leader());
     }
 
-    /** The machine as the replica sees it; results go to those who wait. */
+    /** Connects the Raft node to the state machine, and passes results to the pending requests. */
     private final class Applier implements StateMachine {
         @Override
         public void apply(Entry entry) {

@@ -3,13 +3,17 @@ package dev.ariadne.kvstore.server;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How a {@link KvServer} behaves.
+ * The settings of a {@link KvServer}.
  *
- * @param sessionsMax most open sessions; the same on all replicas and for ever, since it decides what is forgotten when
- * @param waitingMax most updates that wait for their entry, most reads and most watches that wait; more are refused as {@code BUSY}
- * @param changesMax most changes that are remembered for those who watch
- * @param watchNanosMax how long a watch may wait; who wants to wait longer asks again
- * @param readNanosMax how long a read may wait for the leader's word, which may have been lost on the way to another node
+ * @param sessionsMax the maximum number of open sessions. It determines which sessions are evicted, so it must be the
+ *     same on all replicas and must never change.
+ * @param waitingMax the maximum number of pending updates, of pending reads and of pending watches, each counted
+ *     separately. Further requests are refused with {@code BUSY}.
+ * @param changesMax the maximum number of changes to retain for watches
+ * @param watchNanosMax the longest time that a watch may wait. A client that wants to wait longer must repeat the
+ *     watch.
+ * @param readNanosMax the longest time that a read may wait for the leader's confirmation, which can be lost in the
+ *     network
  */
 public record ServerConfig(int sessionsMax, int waitingMax, int changesMax, long watchNanosMax, long readNanosMax) {
     public ServerConfig {

@@ -22,12 +22,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of who votes that wait for the leader to know that a majority will be there after them. Without one nothing is committed any
- * more, not even the way back. So the leader asks all members whether they are there, and counts nobody who has not answered since the
- * change was asked for; who is to get a vote must have caught up as well.
+ * Delays a change of voters until the leader knows that the new configuration has a responsive majority. Without such a
+ * majority, the cluster could not commit anything, not even a change that reverts the configuration.
+ *
+ * <p>The leader sends a roll call to all members, and counts only those that respond after the change was requested. A
+ * node that is to become a voter must also have caught up.
  */
 final class VoterChanges {
-    /** Entries by which a learner may lag that is to get a vote: as many as arrive while it is given. */
+    /** The maximum lag of a learner that is promoted: about as many entries as arrive during the promotion. */
     private static final long LEARNER_LAG_MAX = 1_000;
 
     private static final class Waiting {
@@ -35,7 +37,9 @@ final class VoterChanges {
         final ChangeMembers change;
         final Consumer<KvReply> reply;
 
-        /** Who answers this call, or a later one, was there after the change was asked for. */
+        /**
+         * A member that responds to this roll call, or to a later one, was reachable after the change was requested.
+         */
         final long call;
 
         int ticks;
@@ -48,7 +52,6 @@ final class VoterChanges {
         }
     }
 
-    /** Proposes a change. */
     interface Proposer {
         void propose(long now, KvRequest request, Consumer<KvReply> reply);
     }
@@ -58,7 +61,7 @@ final class VoterChanges {
     private final Proposer proposer;
     private final int max;
 
-    /** In the order in which they came; all of them of {@link #term}. */
+    /** The pending changes in order of arrival. All of them were requested in {@link #term}. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     private long term;
@@ -74,7 +77,10 @@ final class VoterChanges {
         return waiting.size();
     }
 
-    /** Takes a change if others would have to agree after it than before; whatever takes no vote and gives none is let through. */
+    /**
+     * Takes over a change if it creates a new quorum. Returns false if the change does not affect the voters, or is
+     * invalid, or this node is not the leader. The caller then proposes the change directly.
+     */
     boolean take(long now, KvRequest request, ChangeMembers change, Consumer<KvReply> reply) {
         Configuration next = node.isLeader() ? after(change) : null;
         if (next == null || newQuorums(next).isEmpty()) {
@@ -89,7 +95,10 @@ final class VoterChanges {
         return true;
     }
 
-    /** What a change would lead to; null for one that cannot be carried out, which the leader says itself. */
+    /**
+     * Returns the resulting configuration, or null if the change is invalid. The leader rejects such a change when it
+     * is proposed.
+     */
     private @Nullable Configuration after(ChangeMembers change) {
         try {
             ConfChange asked = new ConfChange.V2(change.transition(), change.changes(), Bytes.EMPTY.buffer());
@@ -99,7 +108,7 @@ final class VoterChanges {
         }
     }
 
-    /** Whose majorities count that do not count now. */
+    /** Returns the voter sets of the next configuration that are not voter sets of the current one. */
     private List<List<NodeId>> newQuorums(Configuration next) {
         Configuration now = node.configuration();
         List<List<NodeId>> quorums = new ArrayList<>(List.of(next.voters(), next.votersOutgoing()));
@@ -108,7 +117,7 @@ final class VoterChanges {
         return quorums;
     }
 
-    /** A tick has passed: asks again those who may not have been reached. */
+    /** Counts a tick and repeats the roll call, in case it did not reach some members. */
     void tick(long now) {
         if (!waiting.isEmpty()) {
             waiting.forEach(each -> each.ticks++);
@@ -116,7 +125,10 @@ final class VoterChanges {
         }
     }
 
-    /** Proposes those that may be, and refuses those that have waited for half an election timeout: who asks waits hardly longer than one. */
+    /**
+     * Proposes the changes whose majority has responded, and rejects those that have waited for half an election
+     * timeout. The limit is that short because clients wait little longer than one election timeout.
+     */
     void look(long now) {
         if (!waiting.isEmpty() && (!node.isLeader() || node.term() != term)) {
             refuseAll(KvReply.Reason.NOT_LEADER);
@@ -125,7 +137,7 @@ final class VoterChanges {
             Waiting first = waiting.element();
             boolean isLate = first.ticks > node.electionTicks() / 2;
             if (node.isChanging() && !isLate) {
-                return; // it would have no effect
+                return; // Raft would ignore a second change while one is in progress
             }
             Configuration next = after(first.change);
             List<NodeId> missing = next == null ? List.of() : missing(next, first.call);
@@ -141,7 +153,10 @@ final class VoterChanges {
         }
     }
 
-    /** Who keeps the new quorums from being there; nobody if they are. */
+    /**
+     * Returns the unavailable voters of each new voter set that lacks a majority. The list is empty if the change is
+     * safe.
+     */
     private List<NodeId> missing(Configuration next, long call) {
         List<NodeId> present = node.present(call);
         TreeSet<NodeId> missing = new TreeSet<>();
@@ -163,7 +178,7 @@ final class VoterChanges {
                         node.status().hardState().commit());
     }
 
-    /** Whether a learner would not stand in the way of a majority. */
+    /** Returns whether a learner is current enough to become a voter without blocking commits. */
     static boolean hasCaughtUp(@Nullable ProgressView progress, long commit) {
         return progress != null
                 && progress.state() == ProgressState.REPLICATE
@@ -171,7 +186,7 @@ final class VoterChanges {
                 && commit - progress.match() <= LEARNER_LAG_MAX;
     }
 
-    /** Nothing of them was done. */
+    /** Refuses all pending changes. None of them has been proposed. */
     void refuseAll(KvReply.Reason reason) {
         for (Waiting each = waiting.poll(); each != null; each = waiting.poll()) {
             answers.add(each.reply, new KvReply.Refused(each.request.id(), reason, node.leader()));

@@ -14,21 +14,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads that wait until they may be served. One that was asked of a leader who leads no more would wait for ever, and so would one
- * whose question or answer was lost between nodes; since a read has no effect, it can be refused at any time and asked again.
+ * Tracks the linearizable reads that are waiting for the leader's confirmation. A read would wait forever if that
+ * leader were deposed, or if the request or response were lost between nodes. Such reads are refused, which is always
+ * safe because a read has no effect and can be retried.
  */
 final class WaitingReads {
     private record Waiting(RequestId id, Read read, long deadline, Consumer<KvReply> reply) {}
 
     private final Answers answers;
 
-    /** By number. Invariant: deadlines rise with numbers. */
+    /** The pending reads by number. Invariant: deadlines increase with the number. */
     private final Map<Long, Waiting> byNumber = new LinkedHashMap<>();
 
-    /** The number of the last read. */
+    /** The number of the most recently added read. */
     private long last;
 
-    /** Whose word all of them wait for. */
+    /** The term of the leader whose confirmation all pending reads are waiting for. */
     private long term;
 
     private @Nullable NodeId leader;
@@ -41,13 +42,13 @@ final class WaitingReads {
         return byNumber.size();
     }
 
-    /** Begins to wait; returns the number of the read. */
+    /** Registers a pending read and returns its number. */
     long add(RequestId id, Read read, long deadline, Consumer<KvReply> reply) {
         byNumber.put(++last, new Waiting(id, read, deadline, reply));
         return last;
     }
 
-    /** A read may be served; if it still waits, it is. */
+    /** Serves a confirmed read, if it is still pending. */
     void serve(long number, Function<Read, Result> store) {
         Waiting waiting = byNumber.remove(number);
         if (waiting != null) {
@@ -55,7 +56,7 @@ final class WaitingReads {
         }
     }
 
-    /** Refuses those who wait for the word of somebody else than this leader. */
+    /** Records the current term and leader. If either has changed, all pending reads are refused. */
     void leaderIs(long newTerm, @Nullable NodeId newLeader) {
         if (newTerm != term || !Objects.equals(newLeader, leader)) {
             term = newTerm;
@@ -64,12 +65,15 @@ final class WaitingReads {
         }
     }
 
-    /** Refuses those who have waited too long, and names nobody to them: the leader known here may be cut off. */
+    /**
+     * Refuses the reads that have timed out. The refusal has no leader hint, because the known leader may be
+     * partitioned.
+     */
     void expire(long now) {
         refuse(now, KvReply.Reason.NOT_LEADER, null);
     }
 
-    /** Refuses all of them, since this replica has stopped. */
+    /** Refuses all pending reads because this replica has stopped. */
     void refuseAll() {
         refuse(Long.MAX_VALUE, KvReply.Reason.STOPPED, null);
     }

@@ -11,15 +11,18 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * Who waits for which entry. A waiter gets its reply if exactly its entry is applied; where another takes the place of its
- * entry, or the place is jumped, its command may still come back under a later leader, so it learns that nobody knows.
+ * Tracks the requests that are waiting for their log entries to be applied. A request gets its result only if the entry
+ * with its exact index and term is applied. If that entry is overwritten or skipped by a snapshot, the reply is
+ * {@link KvReply.Unknown}, because the command may still have been committed or may be committed by a later leader.
  */
 final class WaitingReplies {
     private record Waiting(long term, long index, RequestId id, Consumer<KvReply> reply) {}
 
     private final Answers answers;
 
-    /** For entries that are not applied yet. Invariant: indexes rise, and terms do not fall. */
+    /**
+     * The requests whose entries are not applied yet. Invariant: indexes strictly increase, and terms never decrease.
+     */
     private final Deque<Waiting> queue = new ArrayDeque<>();
 
     WaitingReplies(Answers answers) {
@@ -30,7 +33,10 @@ final class WaitingReplies {
         return queue.size();
     }
 
-    /** Waits for an entry that the leader, which this is, just created: whatever had that place or a later one is gone. */
+    /**
+     * Registers a request for an entry that this node has just appended as leader. Older entries at or after that index
+     * have been overwritten, so their outcome is unknown.
+     */
     void add(EntryId entry, RequestId id, Consumer<KvReply> reply) {
         if (!queue.isEmpty() && queue.getLast().index() >= entry.index()) {
             Predicate<Waiting> displaced = waiting -> waiting.index() >= entry.index();
@@ -40,7 +46,11 @@ final class WaitingReplies {
         queue.add(new Waiting(entry.term(), entry.index(), id, reply));
     }
 
-    /** @param reply what to say to who waits for this entry, if anybody does */
+    /**
+     * Handles an applied entry.
+     *
+     * @param reply builds the reply; called only if a request is waiting for this entry
+     */
     void applied(EntryId entry, Function<RequestId, KvReply> reply) {
         giveUpTo(entry.index() - 1);
         Waiting waiting = queue.peekFirst();
@@ -52,16 +62,16 @@ final class WaitingReplies {
         }
     }
 
-    /** A snapshot replaced all entries up to here. */
+    /** Handles a snapshot that has replaced all entries up to the given index. */
     void restored(long lastIndex) {
         giveUpTo(lastIndex);
     }
 
     /**
-     * Entries may have been removed, and nothing put in their place yet: whoever waits for one would wait for as long as the log does
-     * not grow to there again.
+     * Reports an unknown outcome for entries that were truncated from the log and not replaced yet. Otherwise their
+     * requests would wait until the log grows to that index again.
      *
-     * @param termAt the term of each entry that the log holds; zero for any other
+     * @param termAt returns the term of the entry at an index, or zero if the log has no such entry
      */
     void keepOnly(LongUnaryOperator termAt) {
         while (!queue.isEmpty()

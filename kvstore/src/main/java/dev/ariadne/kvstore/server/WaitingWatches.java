@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Who waits for something to change. Each look begins where the one before has ended. */
+/** Tracks the watches that are waiting for a change. Each check of a watch resumes where the previous check ended. */
 final class WaitingWatches {
     private static final class Waiting {
         final RequestId id;
         final long deadline;
         final Consumer<KvReply> reply;
 
-        /** What is still of interest. Invariant: nothing up to {@code watch.after()} is. */
+        /** The remaining watch. Invariant: no matching change up to {@code watch.after()} is undelivered. */
         Watch watch;
 
         Waiting(RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {
@@ -31,7 +31,7 @@ final class WaitingWatches {
     private final Answers answers;
     private final List<Waiting> all = new ArrayList<>();
 
-    /** What was applied at the last look. */
+    /** The applied index at the last check. */
     private long seen;
 
     WaitingWatches(Answers answers) {
@@ -42,12 +42,12 @@ final class WaitingWatches {
         return all.size();
     }
 
-    /** Begins to wait for what comes after the last look. */
+    /** Registers a watch that has found no changes so far. */
     void add(RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {
         all.add(new Waiting(id, watch, deadline, reply));
     }
 
-    /** Answers those for whom something has changed since. */
+    /** Replies to the watches that match a change since the last check. */
     void look(long applied, Function<Watch, Result> store) {
         if (applied == seen) {
             return;
@@ -65,12 +65,12 @@ final class WaitingWatches {
         return true;
     }
 
-    /** Tells those who have waited long enough that nothing has changed. */
+    /** Replies with an empty list of changes to the watches that have timed out. */
     void expire(long now) {
         end(waiting -> waiting.deadline <= now);
     }
 
-    /** Does not wait any more for who is gone. */
+    /** Ends the watch of a client that has disconnected. */
     void leave(RequestId id) {
         end(waiting -> waiting.id.equals(id));
     }

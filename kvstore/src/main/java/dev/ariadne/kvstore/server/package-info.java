@@ -1,4 +1,7 @@
-/** One replica of the store: requests and messages in, replies and messages out, without a thread or a socket. Reads cost no entry in the log. */
+/**
+ * One replica of the store. It consumes requests and Raft messages and produces replies and Raft messages, without
+ * threads or sockets. Reads do not create log entries.
+ */
 @NullMarked
 package dev.ariadne.kvstore.server;
 
