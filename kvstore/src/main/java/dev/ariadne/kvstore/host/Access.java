@@ -11,21 +11,21 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client of the store shows, and whom it believes.
+ * The credentials and TLS trust settings of a client of the store.
  *
- * @param tls for {@code https}; null for {@code http}
- * @param token shown with each request; null for none
+ * @param tls the context for HTTPS, or null for plain HTTP
+ * @param token the bearer token to send with each request, or null for none
  */
 public record Access(@Nullable SSLContext tls, @Nullable String token) {
-    /** To a store that asks for nothing. */
+    /** Plain HTTP without credentials. */
     public static final Access OPEN = new Access(null, null);
 
     /**
-     * With what is in files, each of which may be null for none.
+     * Reads the settings from files.
      *
-     * @param authority whose certificates a server may show; with it, all is {@code https}
-     * @param tokenFile of whose lines the first is shown
-     * @throws IOException with one line, if a file is not what it should be
+     * @param authority a PEM file with the CA certificates to trust, which enables HTTPS; null for plain HTTP
+     * @param tokenFile a file whose first line is the bearer token, or null for no token
+     * @throws IOException with a one-line message if a file is unreadable or invalid
      */
     public static Access of(@Nullable Path authority, @Nullable Path tokenFile) throws IOException {
         return new Access(
@@ -33,24 +33,24 @@ public record Access(@Nullable SSLContext tls, @Nullable String token) {
                 tokenFile == null ? null : Tokens.read(tokenFile).first());
     }
 
-    /** {@code http} or {@code https}. */
+    /** Returns {@code http} or {@code https}. */
     public String scheme() {
         return tls == null ? "http" : "https";
     }
 
-    /** A client that believes whom it should; without a timeout. */
+    /** Returns a builder for an HTTP client with these TLS settings. No timeout is set. */
     public HttpClient.Builder client() {
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         return tls == null ? client : client.sslContext(tls);
     }
 
-    /** A request that shows what it should. */
+    /** Returns a builder for a request that carries the token, if there is one. */
     public HttpRequest.Builder request(Address server, String target) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(scheme() + "://" + server + target));
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 
-    /** Without its secret. */
+    /** Returns a description that does not reveal the token. */
     @Override
     public String toString() {
         return scheme() + (token == null ? "" : " with a token");

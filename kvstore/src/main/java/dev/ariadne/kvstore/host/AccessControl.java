@@ -5,20 +5,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what over HTTP. A client shows a bearer token (RFC 6750) or a certificate; what it may do follows from that, and what a
- * request needs from its method and path. With nothing to be shown, everybody may do everything.
+ * Authorizes HTTP requests. A client's right follows from its bearer token (RFC 6750) or its certificate. The right
+ * that a request needs follows from its method and path. If no credentials are configured, every client has all rights.
  *
  * <pre>
- * nothing        GET /health, GET /ready; and GET /metrics on loopback
- * use            keys, watches, sessions, status, who the members are
- * administer     changes of the members, backups
+ * NOTHING      GET /health and GET /ready; GET /metrics on loopback
+ * USE          keys, watches, sessions, status and the member list
+ * ADMINISTER   membership changes and backups
  * </pre>
  *
- * <p>A certificate for {@code admin}, or for a node ({@code node-ID}, as nodes show each other), may administer, any other use. A token
- * that is for both is all there is when there is no separate one.
+ * <p>A certificate for {@code admin} or for a node ({@code node-ID}) grants {@code ADMINISTER}, and any other trusted
+ * certificate grants {@code USE}. If there are no separate administrator tokens, client tokens grant
+ * {@code ADMINISTER}.
  */
 final class AccessControl {
-    /** What a client may do; each may also do what is before it. */
+    /** An access level. Each level includes the preceding ones. */
     enum Right {
         NOTHING,
         USE,
@@ -35,12 +36,12 @@ final class AccessControl {
     private final boolean isLoopback;
 
     /**
-     * What is asked of clients.
+     * Creates an access policy.
      *
-     * @param users what suffices for use; none if nobody is asked
-     * @param administrators what is needed to administer; none if it is the same
-     * @param asksForCertificates whether clients may show certificates, which then suffice
-     * @param isLoopback whether only this machine can come here
+     * @param users the tokens that grant {@code USE}; empty if clients need no token
+     * @param administrators the tokens that grant {@code ADMINISTER}; empty if the client tokens grant it
+     * @param asksForCertificates whether a client certificate is accepted instead of a token
+     * @param isLoopback whether the server listens only on loopback
      */
     AccessControl(Tokens users, Tokens administrators, boolean asksForCertificates, boolean isLoopback) {
         this.users = users;
@@ -49,16 +50,16 @@ final class AccessControl {
         this.isLoopback = isLoopback;
     }
 
-    /** Whether it matters what is shown for use. */
+    /** Returns whether {@code USE} requires credentials. */
     boolean asks() {
         return !users.isEmpty() || asksForCertificates;
     }
 
     /**
-     * What a client may do.
+     * Returns the right that a client's credentials grant.
      *
-     * @param authorization the header; null if there is none
-     * @param names of the certificate that was shown and believed; empty if there is none
+     * @param authorization the {@code Authorization} header, or null if there is none
+     * @param names the names in the client's verified certificate; empty if there is no certificate
      */
     Right right(@Nullable String authorization, Collection<String> names) {
         Right byCertificate = rightOf(names);
@@ -67,7 +68,7 @@ final class AccessControl {
         return byCertificate.compareTo(byToken) > 0 ? byCertificate : byToken;
     }
 
-    /** Of who shows nothing. */
+    /** Returns the right of a client without credentials. */
     private Right unasked() {
         if (asks()) {
             return Right.NOTHING;
@@ -90,7 +91,7 @@ final class AccessControl {
         return administers ? Right.ADMINISTER : Right.USE;
     }
 
-    /** The token in the header; null if there is none. */
+    /** Returns the bearer token in the header, or null if there is none. */
     private static @Nullable String token(@Nullable String authorization) {
         return authorization != null && authorization.toLowerCase(Locale.ROOT).startsWith(SCHEME)
                 ? authorization.substring(SCHEME.length()).strip()
@@ -98,10 +99,11 @@ final class AccessControl {
     }
 
     /**
-     * What a client without the right to ask this is told; null if it may.
+     * Returns the error response for a client that lacks the right to make this request, or null if the request is
+     * permitted.
      *
-     * @param authorization as for {@link #right}
-     * @param right what the client may do
+     * @param authorization the {@code Authorization} header, or null if there is none
+     * @param right the client's right
      */
     @Nullable
     HttpAnswer objection(String method, String target, @Nullable String authorization, Right right) {
@@ -112,7 +114,7 @@ final class AccessControl {
                         .with("WWW-Authenticate", CHALLENGE + ", error=\"invalid_token\"");
     }
 
-    /** What a client with a right is told where another one is needed; null if that is no more. */
+    /** Returns a 401 or 403 response if {@code right} is lower than {@code needed}, and null otherwise. */
     static @Nullable HttpAnswer denial(Right needed, Right right) {
         if (right.compareTo(needed) >= 0) {
             return null;
@@ -135,7 +137,7 @@ final class AccessControl {
             boolean isAdministration = path.equals(V1Api.SNAPSHOT) || path.startsWith(MEMBERS);
             return isAdministration ? Right.ADMINISTER : Right.USE;
         }
-        // At the top, all but GET and PUT of a key is about members.
+        // Outside /v1/, every method except GET, HEAD and PUT is treated as a membership change.
         return isGet || method.equals("PUT") ? Right.USE : Right.ADMINISTER;
     }
 }

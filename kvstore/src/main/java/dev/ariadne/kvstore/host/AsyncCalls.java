@@ -5,15 +5,16 @@ import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.concurrent.CompletableFuture;
 
-/** Takes requests to servers without waiting. Thread-safe. */
+/** A non-blocking transport for requests to the store's servers. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface AsyncCalls {
     /**
-     * Sends a request, once.
+     * Sends a request at most once.
      *
      * @param nanosMax how long to wait for the reply
-     * @return completes with the reply; a refusal if the request certainly never left; otherwise, if there is no reply, that the
-     *     outcome is unknown. With no exception but a {@link DeniedException}, if the server does not let this client in
+     * @return a future with the server's reply. If there is no reply, the future yields {@link KvReply.Refused} if the
+     *     request was definitely not sent, and {@link KvReply.Unknown} otherwise. It completes exceptionally only with
+     *     a {@link DeniedException}, if the server rejects the client's credentials.
      */
     CompletableFuture<KvReply> callAsync(NodeId to, KvRequest request, long nanosMax);
 }

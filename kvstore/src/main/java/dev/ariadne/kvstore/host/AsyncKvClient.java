@@ -26,14 +26,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any number of operations at once, without a thread for each. Every operation under way has a {@link KvClient} and so a session of
- * its own; those that are idle are used again, the last one first, so there are no more sessions than operations at once. Two
- * operations of which the second begins before the first has ended may take effect in either order. Thread-safe.
+ * A thread-safe client that runs any number of operations concurrently, without a thread for each. Operations that
+ * overlap in time may take effect in either order.
  *
- * <p>An operation ends when there is an answer or its time is up: {@link Outcome.Done}, {@link Outcome.Refused} if it certainly had
- * no effect and will have none, {@link Outcome.Unknown} if nobody can tell. What to do about the last is for the caller to know:
- * read and decide, or a condition on a revision. If a server does not let this client in, what it certainly did not do ends with a
- * {@link DeniedException}.
+ * <p>Each operation in progress uses its own {@link KvClient}, and therefore its own session. Idle clients are reused,
+ * most recent first, so the number of sessions does not exceed the peak number of concurrent operations.
+ *
+ * <p>An operation ends when it has a result ({@link Outcome.Done}) or times out. After a timeout, the outcome is
+ * {@link Outcome.Refused} if the operation definitely had no effect and never will, and {@link Outcome.Unknown}
+ * otherwise. The caller must resolve an unknown outcome, either by reading the key or by retrying with a condition on
+ * the revision. If a server rejects the credentials and the operation definitely had no effect, the operation fails
+ * with a {@link DeniedException}.
  */
 public final class AsyncKvClient implements Closeable {
     private static final SecureRandom IDS = new SecureRandom();
@@ -52,7 +55,7 @@ public final class AsyncKvClient implements Closeable {
         this(config, config::nodes, calls);
     }
 
-    /** @param nodes whom an operation may ask that begins now; never nobody */
+    /** @param nodes supplies the nodes to contact when an operation starts; must never return an empty list */
     AsyncKvClient(ClientConfig config, Supplier<List<NodeId>> nodes, AsyncCalls calls) {
         this.config = config;
         this.nodes = nodes;
@@ -66,15 +69,16 @@ public final class AsyncKvClient implements Closeable {
         return thread;
     }
 
-    /** Does one operation within the configured time. */
+    /** Executes an operation with the configured timeout. */
     public CompletableFuture<Outcome> execute(Operation operation) {
         return execute(operation, Duration.ofNanos(config.operationNanos()));
     }
 
     /**
-     * Does one operation within a time. What is done with the future does not concern the operation: to cancel it stops nothing.
+     * Executes an operation with the given timeout. Cancelling or completing the returned future does not affect the
+     * operation.
      *
-     * @return completes with the outcome, or with a {@link DeniedException}
+     * @return a future that completes with the outcome, or exceptionally with a {@link DeniedException}
      */
     public CompletableFuture<Outcome> execute(Operation operation, Duration timeMax) {
         Caller pooled = idle.pollFirst();
@@ -88,7 +92,7 @@ public final class AsyncKvClient implements Closeable {
         return caller;
     }
 
-    /** Stops; operations under way, and those that still come, end as if their time were up. */
+    /** Stops the client. Operations in progress, and any that are started later, end as if they had timed out. */
     @Override
     public void close() {
         closed = true;
@@ -100,27 +104,28 @@ public final class AsyncKvClient implements Closeable {
         return System.nanoTime() - origin;
     }
 
-    /** Something that happens to a client. */
+    /** An input to a {@link KvClient}. */
     private interface Event {
         Optional<Action> happen();
     }
 
-    /** A client, and the operation that it has under way or had last. */
+    /** A pooled {@link KvClient} and its current or most recent operation. */
     private final class Caller {
         private final KvClient core;
 
-        /** Of the operation under way, or the last one. */
+        /** The outcome of the current or most recent operation. */
         private CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
-        /** What was sent last; null before that. */
+        /** The most recent attempt, or null before the first. */
         private @Nullable Send attempt;
 
-        /** Why that was the last attempt of its operation; null if the server has let this client in. */
+        /** The denial that ended the operation, or null if no server has rejected the credentials. */
         private @Nullable Throwable denial;
 
         /**
-         * When the core is woken next, and by what. Invariant: not later than the core asks for. It may be earlier, since an
-         * operation that ends in time leaves its alarm to the next: to set and cancel one for each would cost more than most operations do.
+         * The time at which {@link #alarm} wakes the client. Invariant: not later than {@code core.nextWake()}. It may
+         * be earlier, because an operation that finishes in time leaves its alarm to the next operation. Scheduling and
+         * cancelling an alarm for each operation would cost more than most operations do.
          */
         private long alarmAt = Long.MAX_VALUE;
 
@@ -141,7 +146,10 @@ public final class AsyncKvClient implements Closeable {
             return begun;
         }
 
-        /** One thing at a time. What comes late is an answer to an attempt that does not matter any more, which the core knows. */
+        /**
+         * Processes one event under the lock, then performs the resulting action. {@link KvClient} ignores replies to
+         * obsolete attempts.
+         */
         void happens(Event event) {
             Optional<Action> action;
             CompletableFuture<Outcome> current;
@@ -172,7 +180,7 @@ public final class AsyncKvClient implements Closeable {
             }
         }
 
-        /** The end of the operation, if what was denied is its last attempt. */
+        /** Ends the operation if the denied request was its latest attempt. */
         private Optional<Action> denied(Send send, Throwable error) {
             if (core.isIdle() || !send.equals(attempt)) {
                 return Optional.empty();

@@ -27,16 +27,17 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The whole store as of one revision, in a file: what {@code GET /v1/snapshot} gives, and what a node's own snapshots are.
+ * A copy of the whole store at one revision. A backup file has the same format as the response to
+ * {@code GET /v1/snapshot} and as a node's own snapshot files.
  *
- * @param clusterId of the cluster that it was taken of
- * @param snapshot the last entry that it includes, and who took part then
+ * @param clusterId the ID of the cluster that the backup was taken from
+ * @param snapshot the last entry that the backup includes, and the membership at that entry
  */
 public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state) {
     /**
-     * Reads all of it.
+     * Reads and verifies a backup file.
      *
-     * @throws IOException with one line that says where the file is damaged
+     * @throws IOException with a one-line message that locates the corruption, if the file is invalid
      */
     public static Backup read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -57,12 +58,15 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
     }
 
     /**
-     * What the directory of a stopped node holds: for when a majority is gone for good, or all addresses have changed. All entries of its log
-     * count, since who was told that one is committed cannot be told otherwise; so this may hold writes of which nobody was told, and it lacks
-     * what this node had not been sent.
+     * Builds a backup from the data directory of a stopped node. Use this if a majority is permanently lost or all
+     * addresses have changed.
      *
-     * @param sessionsMax as the cluster had it
-     * @throws IOException with one line that says what is wrong with it
+     * <p>The backup includes every entry in the node's log, even if the node does not know that the entry is committed,
+     * because a client may have received an acknowledgement for it. The backup may therefore contain writes that were
+     * never acknowledged. It lacks the writes that had not reached this node.
+     *
+     * @param sessionsMax the session limit of the old cluster
+     * @throws IOException with a one-line message if the directory cannot be used
      */
     public static Backup ofNode(Path directory, int sessionsMax) throws IOException {
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
@@ -84,13 +88,15 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
     }
 
     /**
-     * Formats the directory of one of the first nodes of a new cluster, which begins with what is in here. All of them are to be given the
-     * same backup. Keys keep their revisions, and sessions their names; what comes after them is far ahead of all that was given before.
+     * Formats the data directory of one initial member of a new cluster, with the contents of this backup. All initial
+     * members must be restored from the same backup. Keys keep their revisions and sessions keep their IDs. New
+     * revisions and session IDs are far higher than any that the old cluster issued.
      *
-     * @param id of the node, from 1
-     * @param cluster where the nodes of the new cluster listen for each other, in the order of their ids
-     * @param name sets the new cluster apart from one that was begun with the same addresses and the same backup
-     * @throws IOException with one line, also if the directory is not empty
+     * @param id the ID of the node, starting at 1
+     * @param cluster the peer addresses of the new cluster's nodes, in the order of their IDs
+     * @param name distinguishes the new cluster from another one that was restored from this backup with the same
+     *     addresses
+     * @throws IOException with a one-line message if formatting fails or the directory is not empty
      */
     public void restore(int id, List<Address> cluster, String name, Path directory) throws IOException {
         NodeId node = NodeId.of(id);
@@ -107,12 +113,15 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
         }
     }
 
-    /** What the first entry of a cluster that begins with this comes after. */
+    /** Returns the index after which the log of a restored cluster starts. */
     public long firstRevision() {
         return NewCluster.beginning(snapshot.last()).index();
     }
 
-    /** The same wherever the same is restored, and another than all before it. */
+    /**
+     * Derives an ID that is the same on all nodes that restore this backup with these arguments, and differs from the
+     * old cluster's.
+     */
     private long newClusterId(List<Address> cluster, String name) {
         return Hashing.sha256()
                 .newHasher()

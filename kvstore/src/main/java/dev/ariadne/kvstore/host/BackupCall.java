@@ -15,7 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
-/** Asks a node for a {@link Backup}. */
+/** Downloads a {@link Backup} from a node. */
 public final class BackupCall {
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(5);
 
@@ -27,25 +27,30 @@ public final class BackupCall {
         this.access = access;
     }
 
-    /** @param node where it serves clients, whoever comes */
+    /**
+     * Prepares a download over plain HTTP without credentials.
+     *
+     * @param node the node's client address
+     */
     public static BackupCall to(Address node) {
         return to(node, Access.OPEN);
     }
 
     /**
-     * A call to a node.
+     * Prepares a download with credentials.
      *
-     * @param node where it serves clients
-     * @param access of an administrator
+     * @param node the node's client address
+     * @param access an administrator's credentials
      */
     public static BackupCall to(Address node, Access access) {
         return new BackupCall(node, access);
     }
 
     /**
-     * Writes the backup to a file, which gets its name once it is complete, verified and durable.
+     * Downloads the backup to a file. The file appears under its final name only when it is complete, verified and
+     * synced.
      *
-     * @throws IOException with one line that says why there is none
+     * @throws IOException with a one-line message if the file already exists or the download fails
      */
     public Backup into(Path file) throws IOException {
         if (Files.exists(file)) {

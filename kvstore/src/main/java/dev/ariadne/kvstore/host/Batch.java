@@ -12,13 +12,19 @@ import dev.ariadne.raft.log.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests or replies in one body: their number in four bytes, then each as {@link KvCodec} writes it, after its length in four bytes. */
+/**
+ * Encodes several requests or replies in one HTTP body. The body starts with a four-byte count. Each item follows as a
+ * four-byte length and its {@link KvCodec} encoding.
+ */
 final class Batch {
     static final int SIZE_MAX = 256;
 
     private Batch() {}
 
-    /** Whether this may be in a batch, whose replies come together: not what waits on purpose, reads many keys, or is for administrators. */
+    /**
+     * Returns whether a request may be batched. All replies of a batch are sent together, so watches and range reads
+     * are excluded. Administrative requests are also excluded.
+     */
     static boolean takes(KvRequest.Body body) {
         return body instanceof Command
                 || body instanceof Get

@@ -11,9 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers a {@link Batch} of requests with one of replies, in the same order. It is no transaction: each request has its own outcome. */
+/**
+ * Serves a {@link Batch} of requests and returns the replies in the same order. A batch is not a transaction: each
+ * request has its own outcome.
+ */
 final class BatchApi {
-    /** Once an answer is so long, further replies say that the outcome is unknown, and are asked for again. */
+    /**
+     * Once the response has reached this size, the remaining replies become {@code Unknown}, and the client retries
+     * those requests.
+     */
     private static final int ANSWER_BYTES_MAX = 4 << 20;
 
     private final HttpApi.Backend backend;
@@ -22,7 +28,7 @@ final class BatchApi {
         this.backend = backend;
     }
 
-    /** @throws IllegalArgumentException if any part is wrong; none is done then */
+    /** @throws IllegalArgumentException if any request in the batch is invalid. No request is executed in that case. */
     CompletableFuture<HttpAnswer> answer(String query, Bytes body) {
         Query.none(query);
         List<CompletableFuture<KvReply>> replies =

@@ -21,19 +21,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets updates and gets share HTTP requests. A call leaves at once unless enough batches are under way to its server; those that wait for
- * that leave together. So batches grow with the load, and need no timer. Thread-safe; its threads end when they have been idle for a minute.
+ * A transport that combines concurrent updates and gets into batched HTTP requests. A call is sent immediately unless
+ * the maximum number of batches is already in flight to its server. Calls that had to wait are sent together, so
+ * batches grow with the load and no timer is needed.
+ *
+ * <p>This class is thread-safe. Its threads exit after they have been idle for a minute.
  */
 public final class BatchingCalls implements Calls, AsyncCalls {
-    /** To each server: while it syncs one, it can read the other. */
+    /**
+     * The maximum number of batches in flight to one server. The server can read one batch while it syncs the other.
+     */
     private static final int UNDER_WAY_MAX = 2;
 
-    /** Of the requests in a batch. A longer one goes alone. */
+    /** The maximum total size of the requests in a batch. A larger request is sent on its own. */
     private static final int BYTES_MAX = 64 << 10;
 
-    /** Sends a batch, once. */
+    /** Sends a batch at most once. */
     interface Carrier {
-        /** Returns a reply for each of the requests, in their order, or throws as {@link Calls#call} does. */
+        /** Returns one reply per request, in request order. It throws the same exceptions as {@link Calls#call}. */
         List<KvReply> carry(NodeId to, List<KvRequest> requests, Bytes batch, long nanosMax);
     }
 
@@ -44,7 +49,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
     private final Executor senders;
     private final Map<NodeId, Lane> lanes = new ConcurrentHashMap<>();
 
-    /** Calls the same servers, which must know {@code POST /v1/batch}. */
+    /** Creates a transport to the same servers as {@code http}. The servers must support {@code POST /v1/batch}. */
     public BatchingCalls(HttpCalls http) {
         this(http, http.carrier(), Executors.newCachedThreadPool(new DefaultThreadFactory("kv-batches", true)));
     }
@@ -75,16 +80,16 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         return reply.completeOnTimeout(new KvReply.Unknown(request.id()), nanosMax, TimeUnit.NANOSECONDS);
     }
 
-    /** The way to one server. */
+    /** The queue of calls to one server. */
     private final class Lane {
         private final NodeId server;
 
-        /** Guarded by this, like the next two. */
+        /** This field and the next two are guarded by {@code this}. */
         private final Queue<Call> waiting = new ArrayDeque<>();
 
         private int underWay;
 
-        /** Whether a sender is about to take what waits. */
+        /** Whether a sender has been scheduled but has not yet taken the waiting calls. */
         private boolean isGathering;
 
         Lane(NodeId server) {
@@ -110,7 +115,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             long nanosMax = calls.stream().mapToLong(Call::nanosMax).max().orElse(0);
             List<KvRequest> requests = Lists.transform(calls, Call::request);
             CompletableFuture<List<KvReply>> answer = new CompletableFuture<>();
-            // a server that stalls in the middle of an answer must not keep the place
+            // The timeout frees the slot even if the server stalls in the middle of its response.
             var unused = answer.completeOnTimeout(HttpCalls.unknown(requests), nanosMax, TimeUnit.NANOSECONDS)
                     .whenComplete((replies, error) -> ended(calls, replies, error));
             try {
@@ -121,7 +126,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             }
         }
 
-        /** The next batch, without calls whose time is up. */
+        /** Takes the next batch from the queue, skipping calls that have timed out. */
         private synchronized List<Call> take() {
             isGathering = false;
             List<Call> calls = new ArrayList<>();
@@ -139,7 +144,10 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             return calls;
         }
 
-        /** Makes room first: what callers do with their replies may take long, or wait for another call. */
+        /**
+         * Frees the slot before completing the futures, because their callbacks may be slow or may wait for another
+         * call.
+         */
         private void ended(List<Call> calls, List<KvReply> replies, @Nullable Throwable error) {
             synchronized (this) {
                 underWay--;

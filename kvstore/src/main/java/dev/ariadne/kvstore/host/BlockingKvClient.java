@@ -17,8 +17,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A {@link KvClient} that blocks its caller until the operation has ended, at the latest when the configured time for an
- * operation is over and the call under way has returned. One operation at a time: each thread takes a client of its own.
+ * A blocking wrapper around {@link KvClient}. A call blocks until the operation ends: at the latest, until the
+ * operation timeout has expired and the request in flight has returned. A client runs one operation at a time, so each
+ * thread needs its own client.
  */
 public final class BlockingKvClient {
     private static final SecureRandom IDS = new SecureRandom();
@@ -32,7 +33,10 @@ public final class BlockingKvClient {
         this.core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
     }
 
-    /** Five seconds an operation, one a call: longer than an election takes. */
+    /**
+     * Returns a configuration with timeouts of five seconds per operation, which outlasts an election, and one second
+     * per attempt.
+     */
     public static ClientConfig patient(List<NodeId> nodes) {
         return new ClientConfig(nodes, nanos(5_000), nanos(1_000), nanos(10), nanos(200), false);
     }
@@ -41,15 +45,15 @@ public final class BlockingKvClient {
         return Duration.ofMillis(millis).toNanos();
     }
 
-    /** From now on asks these nodes. */
+    /** Replaces the nodes to contact. */
     public void follow(List<NodeId> members) {
         core.follow(members);
     }
 
     /**
-     * Does one operation.
+     * Executes an operation and waits for its outcome.
      *
-     * @throws DeniedException if a server does not let this client in, and the operation has had no effect and never will
+     * @throws DeniedException if a server rejects the credentials, and the operation had no effect and never will
      */
     public Outcome execute(Operation operation) {
         Optional<Action> action = core.start(now(), operation);
@@ -80,7 +84,10 @@ public final class BlockingKvClient {
         }
     }
 
-    /** Ends the operation under way, whose last attempt was denied: refused, unless an earlier attempt may have arrived. */
+    /**
+     * Ends the current operation after its last attempt was denied. The outcome is {@code Refused}, or {@code Unknown}
+     * if an earlier attempt may have arrived.
+     */
     static Optional<Action> end(KvClient core, long now, Send denied) {
         KvReply refused = new KvReply.Refused(denied.request().id(), KvReply.Reason.STOPPED, null);
         return core.onReply(now, denied.to(), refused).or(() -> core.wake(Long.MAX_VALUE));

@@ -4,16 +4,16 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.raft.membership.NodeId;
 
-/** Takes requests to servers and waits for the reply. Thread-safe. */
+/** A blocking transport for requests to the store's servers. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface Calls {
     /**
-     * Sends a request, once, and waits.
+     * Sends a request at most once and waits for the reply.
      *
      * @param nanosMax how long to wait
-     * @return the reply; a refusal if the request certainly never left; otherwise, if there is no reply, that the outcome is
-     *     unknown
-     * @throws DeniedException if the server does not let this client in
+     * @return the server's reply. If there is no reply, {@link KvReply.Refused} if the request was definitely not sent,
+     *     and {@link KvReply.Unknown} otherwise.
+     * @throws DeniedException if the server rejects the client's credentials
      */
     KvReply call(NodeId to, KvRequest request, long nanosMax);
 }

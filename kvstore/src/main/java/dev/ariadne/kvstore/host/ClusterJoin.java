@@ -21,18 +21,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a node that has nothing on its disk a member.
+ * Makes a node with an empty disk a member of a cluster.
  *
- * <p>The cluster says which one it is, and has to have been asked to add the node. The node draws an incarnation for its disk and
- * says so, through the log, before it takes part in anything. Of which incarnation a member is can be said once, so a machine that
- * comes under the same id with another disk, or with this one wiped, is refused here, and by every member that has applied the
- * entry. It is safe to let in even one that had promised something before: the entry that names its new incarnation is committed
- * by a majority without it, so nobody without that entry, and all that comes before it, can win an election with its help.
+ * <p>An operator must first have added the node to the cluster. The node gets the cluster ID from the members and
+ * generates a random incarnation for its disk. It commits that incarnation to the log before it participates in Raft. A
+ * member's incarnation can be set only once. A node that reuses the ID with a different or wiped disk is therefore
+ * rejected, both here and by every member that has applied the entry.
+ *
+ * <p>Admitting the node is safe even if it acknowledged votes or entries with an earlier disk. The entry with its new
+ * incarnation is committed by a majority that does not include the node. So the node's vote cannot elect a candidate
+ * that lacks this entry or any entry before it.
  */
 final class ClusterJoin {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(20).toNanos();
 
-    /** Long enough for all members to apply what one of them has told a client. */
+    /** Long enough for all members to apply a change that one of them has acknowledged to a client. */
     private static final long SETTLING_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
@@ -43,7 +46,7 @@ final class ClusterJoin {
         this.config = config;
     }
 
-    /** Who it is to be, once its empty disk is formatted. */
+    /** Determines the identity with which to format the empty disk. */
     Identity identity() throws IOException {
         long incarnation = new SecureRandom().nextLong() & Long.MAX_VALUE;
         if (!config.joins()) {
@@ -54,7 +57,10 @@ final class ClusterJoin {
                 .self();
     }
 
-    /** Nobody may have begun another cluster there, or know this node from before. */
+    /**
+     * Checks that no other cluster runs at these addresses, and that no member knows an earlier incarnation of this
+     * node.
+     */
     private void requireFirst(Discovery discovery) throws IOException {
         for (Map.Entry<Address, Roster> answer : discovery.answers().entrySet()) {
             Identity there = answer.getValue().from();
@@ -71,7 +77,10 @@ final class ClusterJoin {
         }
     }
 
-    /** Says of which incarnation it is, and returns when that is known, with what is known of the others. */
+    /**
+     * Registers this node's incarnation with the cluster, waits until a member has applied it, and returns the members'
+     * addresses.
+     */
     AddressBook introduce(Identity self) throws IOException {
         long start = System.nanoTime();
         @Nullable Outcome last = null;
@@ -94,7 +103,7 @@ final class ClusterJoin {
                 "node " + config.id() + " cannot join: no leader responded in time; last outcome: " + last);
     }
 
-    /** A change of nothing but what is known of a member. */
+    /** Returns a membership change that only records the node's incarnation. */
     static ChangeMembers introduction(Identity self, Contact contact) {
         return new ChangeMembers(
                 Transition.AUTO,
@@ -110,15 +119,18 @@ final class ClusterJoin {
     }
 
     /**
-     * What members say, and what the newest answer knows of this node.
+     * The result of querying the members.
      *
-     * @param self who this node is
-     * @param newest the answer of who has applied most
-     * @param contact of this node
+     * @param self the identity of this node
+     * @param newest the response of the member with the highest applied index
+     * @param contact this node's contact details in that response
      */
     private record Welcome(Identity self, Discovery discovery, Roster newest, Contact contact) {}
 
-    /** Asks the members; again for a moment if what they know keeps this node from joining, since that may be over elsewhere. */
+    /**
+     * Queries the members. If their responses prevent this node from joining, it retries briefly, because they may be
+     * out of date.
+     */
     private Welcome welcome(Function<Roster, Identity> who) throws IOException {
         long start = System.nanoTime();
         while (true) {
@@ -137,7 +149,7 @@ final class ClusterJoin {
         }
     }
 
-    /** What the cluster knows of this node, if that does not keep it from joining. */
+    /** Returns this node's contact details as known to the cluster, or throws if they prevent the node from joining. */
     private Contact contact(Identity self, Discovery discovery, Roster newest) throws IOException {
         for (Roster roster : discovery.answers().values()) {
             if (roster.from().clusterId() != self.clusterId()) {

@@ -9,31 +9,38 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Leaves out what a later message to the same node says as well. A leader makes a heartbeat for every read, and the answer to the last of a
- * turn confirms all reads before it; so a hundred reads that came together cost as many messages as one. A new commit index by itself waits a
- * moment for entries, which bring it along. For the node's loop alone.
+ * Drops messages that a later message to the same node makes redundant. Only the node loop may use this class.
+ *
+ * <p>A leader creates a heartbeat for every read, but the response to the last heartbeat of a loop iteration confirms
+ * all earlier reads. A hundred concurrent reads therefore need no more messages than one. A message that only carries a
+ * new commit index is delayed briefly, because the next entries also carry that index.
  */
 final class CoalescingOutbox implements Outbox {
-    /** How long a commit index waits: under load entries leave by then, even those for a follower that is paced. */
+    /**
+     * How long a commit index is delayed. Under load, entries are sent within this time, even to a follower that is
+     * paced.
+     */
     static final long COMMIT_NANOS_MAX = PacingOutbox.INTERVAL_NANOS;
 
     private final Outbox out;
 
-    /** The last of this turn to each node. */
+    /** The last heartbeat of this iteration to each node. */
     private final Map<NodeId, Heartbeat> heartbeats = new TreeMap<>();
 
-    /** The last to each node that has no entries, unless some have gone there since. */
+    /**
+     * The last {@code AppendEntries} without entries to each node, unless entries have been sent to that node since.
+     */
     private final Map<NodeId, AppendEntries> commits = new TreeMap<>();
 
-    /** Since when there are {@link #commits}; {@code Long.MAX_VALUE} if there are none. */
+    /** The time since which {@link #commits} has been non-empty, or {@code Long.MAX_VALUE} if it is empty. */
     private long waitingSince = Long.MAX_VALUE;
 
-    /** Whether any came since {@link #wake} last looked for them. */
+    /** Whether a commit index has been delayed since the last check in {@link #wake}. */
     private boolean isBusy;
 
     /**
-     * When {@link #wake} looks for them again. While put follows put it does so at intervals, whether or not any wait just then: otherwise
-     * each put would have to wake the loop's thread.
+     * The time of the next check in {@link #wake}. Under a steady stream of puts, the checks run periodically even if
+     * no message is delayed. Otherwise each put would have to wake the loop's thread to set a timer.
      */
     private long nextWake = Long.MAX_VALUE;
 
@@ -55,7 +62,7 @@ final class CoalescingOutbox implements Outbox {
         }
     }
 
-    /** At the end of a turn. */
+    /** Sends the heartbeats and starts the delay for commit indexes. Call this at the end of each loop iteration. */
     void flush(long now) {
         sendAll(heartbeats);
         if (commits.isEmpty()) {
@@ -67,7 +74,7 @@ final class CoalescingOutbox implements Outbox {
         }
     }
 
-    /** Sends what has waited for long enough. */
+    /** Sends the commit indexes whose delay has expired. */
     void wake(long now) {
         if (now < nextWake) {
             return;
@@ -84,7 +91,7 @@ final class CoalescingOutbox implements Outbox {
         isBusy = false;
     }
 
-    /** When {@link #wake} has something to do; {@code Long.MAX_VALUE} for never. */
+    /** Returns the time at which {@link #wake} must next be called, or {@code Long.MAX_VALUE} if no call is needed. */
     long nextWake() {
         return nextWake;
     }

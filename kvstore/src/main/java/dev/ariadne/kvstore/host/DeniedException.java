@@ -1,9 +1,9 @@
 package dev.ariadne.kvstore.host;
 
 /**
- * A server does not let in who shows what the client shows, see {@link Access}. What was asked has had no effect, and to ask again would be
- * of no use. The message is one line: which server, the status (401: something else has to be shown, 403: it is not enough), and what the
- * server says.
+ * Thrown when a server rejects the client's credentials (see {@link Access}). The operation had no effect, and retrying
+ * it with the same credentials will not help. The one-line message contains the server's address, its explanation and
+ * the HTTP status: 401 for missing or invalid credentials, 403 for insufficient ones.
  */
 public final class DeniedException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -19,15 +19,15 @@ import java.util.Queue;
 import java.util.TreeMap;
 
 /**
- * What the nodes at some addresses say of their cluster, and those whom they name.
+ * The result of asking nodes for their cluster's membership.
  *
- * @param answers by where they came from
- * @param silences why there is none from elsewhere
+ * @param answers the responses, by the address of the responding node
+ * @param silences an error message for each address that did not respond
  */
 record Discovery(Map<Address, Roster> answers, List<String> silences) {
     private static final int MILLIS_MAX = 500;
 
-    /** Asks there, and wherever an answer says that a member is. */
+    /** Queries the given addresses, and every member address that appears in a response. */
     static Discovery at(Collection<Address> addresses, Wire wire) {
         Map<Address, Roster> answers = new LinkedHashMap<>();
         List<String> silences = new ArrayList<>();
@@ -50,7 +50,7 @@ record Discovery(Map<Address, Roster> answers, List<String> silences) {
         return new Discovery(answers, silences);
     }
 
-    /** Where these members are, but for those of whom that is not known. */
+    /** Returns the addresses of the members, omitting those without a valid address. */
     static List<Address> addresses(AddressBook members) {
         List<Address> addresses = new ArrayList<>();
         for (Contact contact : members.contacts().values()) {
@@ -61,20 +61,20 @@ record Discovery(Map<Address, Roster> answers, List<String> silences) {
         return addresses;
     }
 
-    /** Without the answers of other clusters. */
+    /** Returns a copy that contains only the responses from the given cluster. */
     Discovery of(long clusterId) {
         Map<Address, Roster> own = new LinkedHashMap<>(answers);
         own.values().removeIf(roster -> roster.from().clusterId() != clusterId);
         return new Discovery(own, silences);
     }
 
-    /** The answer of who has applied most. */
+    /** Returns the response of the node with the highest applied index. */
     Optional<Roster> newest() {
         return answers.values().stream()
                 .max(Comparator.comparingLong(roster -> roster.membership().index()));
     }
 
-    /** Whether most of those who may vote by the newest answer have answered. */
+    /** Returns whether a majority of the voters in the newest response has responded. */
     boolean isOfMajority() {
         List<NodeId> answered =
                 answers.values().stream().map(roster -> roster.from().nodeId()).toList();
@@ -84,7 +84,7 @@ record Discovery(Map<Address, Roster> answers, List<String> silences) {
                         voters -> 2 * voters.stream().filter(answered::contains).count() > voters.size());
     }
 
-    /** Where they serve clients. */
+    /** Returns the client addresses of the nodes that responded. */
     Map<NodeId, Address> servers() {
         Map<NodeId, Address> servers = new TreeMap<>();
         answers.forEach((address, roster) ->

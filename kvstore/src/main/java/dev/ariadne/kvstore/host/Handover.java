@@ -10,18 +10,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Where an event loop hands requests over to the node's loop, and gets the replies. All that was read in a round of the one is a single
- * input to the other, and all that is answered in a turn of that is a single task for the first, so that one wake-up of
- * a thread serves many. A long round is handed over in parts, so that disks and followers work on one while the next is read.
+ * Passes requests from an HTTP event loop to the node loop, and passes the replies back.
+ *
+ * <p>All requests that the event loop reads in one round become a single input to the node loop. All replies from one
+ * iteration of the node loop become a single task for the event loop. One thread wake-up therefore serves many
+ * requests. A long round is passed in several parts, so that disks and followers can work on one part while the next is
+ * read.
  */
 final class Handover {
-    /** Takes requests on the node's loop. */
+    /** Handles requests on the node loop. */
     interface Server {
-        /** @param reply gets one reply, within this call or later, on that loop */
+        /** @param reply called once on the node loop, during this call or later */
         void request(long now, KvRequest request, Consumer<KvReply> reply);
     }
 
-    /** Requests in the first part of a round. Each further part is twice as long, since every part costs a sync. */
+    /**
+     * The number of requests in the first part of a round. Each further part is twice as large, because every part
+     * costs a sync.
+     */
     private static final int FIRST_PART = 64;
 
     private record Call(KvRequest request, CompletableFuture<KvReply> reply) {}
@@ -31,16 +37,19 @@ final class Handover {
     private final EventExecutor front;
     private final NodeLoop loop;
 
-    /** For {@link #loop} alone. */
+    /** Used only on {@link #loop}. */
     private final Server server;
 
-    /** What the present round has asked and not handed over. Touched by {@link #front} alone, like the next. */
+    /**
+     * The requests of this round that have not been passed on yet. This field and the next are used only on
+     * {@link #front}.
+     */
     private List<Call> asked = new ArrayList<>();
 
-    /** How many make the next part; zero between rounds. */
+    /** The size of the next part, or zero between rounds. */
     private int partSize;
 
-    /** What the present turn has answered so far. Touched by {@link #loop} alone. */
+    /** The replies of the current iteration. Used only on {@link #loop}. */
     private List<Answered> answered = new ArrayList<>();
 
     Handover(EventExecutor front, NodeLoop loop, Server server) {
@@ -49,15 +58,17 @@ final class Handover {
         this.server = server;
     }
 
-    /** Whether this is the place for who calls. */
+    /** Returns whether the calling thread is this object's event loop. */
     boolean isHere() {
         return front.inEventLoop();
     }
 
-    /** Asks; the reply comes on the same thread. Only where {@link #isHere}. */
+    /**
+     * Submits a request. The future completes on the same event loop. Call this only if {@link #isHere} returns true.
+     */
     CompletableFuture<KvReply> call(KvRequest request) {
         if (partSize == 0) {
-            front.execute(this::endRound); // runs when all that has arrived was read
+            front.execute(this::endRound); // runs after all available input has been read
             partSize = FIRST_PART;
         }
         CompletableFuture<KvReply> reply = new CompletableFuture<>();
@@ -89,10 +100,13 @@ final class Handover {
         for (Call call : part) {
             server.request(now, call.request, reply -> answered.add(new Answered(call.reply, reply)));
         }
-        deliver(); // of a node that has stopped there is no other turn
+        deliver(); // a stopped node runs no further iteration that would deliver the replies
     }
 
-    /** Hands out what there is. At the end of each turn of the node's loop, and when it stops. */
+    /**
+     * Passes the collected replies to the event loop. Call this after each iteration of the node loop, and when the
+     * node stops.
+     */
     void deliver() {
         if (!answered.isEmpty()) {
             List<Answered> turn = answered;

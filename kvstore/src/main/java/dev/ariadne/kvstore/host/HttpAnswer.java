@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client is told over HTTP.
+ * An HTTP response.
  *
- * @param rest what follows the body, of which nobody knows yet how long it is; null if that is all
+ * @param rest the streamed content of unknown length, or null if {@code body} is complete
  */
 record HttpAnswer(
         int status,
@@ -46,7 +46,7 @@ record HttpAnswer(
         return new HttpAnswer(200, contentType, text, Map.of());
     }
 
-    /** One line of text. */
+    /** Returns a response whose body is one line of plain text. */
     static HttpAnswer line(int status, String text) {
         return new HttpAnswer(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
     }
@@ -61,12 +61,15 @@ record HttpAnswer(
         return new HttpAnswer(status, contentType, body, all, rest);
     }
 
-    /** The same, as an answer that is there already. */
+    /** Returns this response as a completed future. */
     CompletableFuture<HttpAnswer> atOnce() {
         return CompletableFuture.completedFuture(this);
     }
 
-    /** The same, but as JSON if it is a line of text: which kind of error it is, and the line. */
+    /**
+     * Converts a plain-text response to a JSON object with the fields {@code error} and {@code message}. Other
+     * responses are unchanged.
+     */
     HttpAnswer lineInJson() {
         if (!contentType.equals(TEXT)) {
             return this;

@@ -16,64 +16,72 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /**
- * What can be asked over HTTP. At the top, what raftexample offers; the key is the request's target as it stands, with its
- * leading slash, its query and its percent signs:
+ * Routes HTTP requests. {@link V1Api} serves the paths under {@code /v1/}, and {@link OperationsApi} the monitoring
+ * paths. All other paths form the API of etcd's raftexample. There, the key is the request target exactly as sent,
+ * including its leading slash, query and percent signs:
  *
  * <pre>
- * PUT    /key                 sets the value to the body: 204 once it is committed
- * GET    /key                 200 and the value, or 404
- * POST   /4                   adds node 4, whose address is the body: 204 once that is in force
- * DELETE /4                   removes node 4: 204 once that is in force, or 404
+ * PUT    /key   sets the value to the body; 204 once the write is committed
+ * GET    /key   200 with the value, or 404
+ * POST   /4     adds node 4, with the body as its address; 204 once the change is applied
+ * DELETE /4     removes node 4; 204 once the change is applied, or 404
  * </pre>
  *
- * Under {@code /v1/}, which is no place for keys, {@link V1Api}. Whatever is wrong is said in one line, or in an object of JSON under
- * {@code /v1/}: 400 malformed, 409 not as the cluster is now, 503 certainly without effect, 504 nobody knows.
+ * <p>An error is a JSON object under {@code /v1/} and one line of text elsewhere. Status 400 means a malformed request,
+ * 409 a conflict with the cluster's state, 503 that the request definitely had no effect, and 504 that its outcome is
+ * unknown.
  */
 final class HttpApi {
     private static final Pattern NODE_ID = Pattern.compile("/(0[xX][0-9a-fA-F]+|[0-9]+)");
 
-    /** What stands behind the interface. Nothing here waits, and no future completes with an exception. */
+    /** The node behind the API. No method blocks, and no returned future completes exceptionally. */
     interface Backend {
-        /** Does an operation wherever the leader is, once. */
+        /** Executes an operation at most once, forwarding it to the leader if necessary. */
         CompletableFuture<Outcome> execute(Operation operation);
 
-        /** Reads what this node has; a watch waits here. */
+        /** Executes a read or a watch on this node, without forwarding it. */
         CompletableFuture<Outcome> readHere(Read read);
 
-        /** Hands a request to this node. */
+        /** Submits a request to this node, without forwarding it. */
         CompletableFuture<KvReply> call(KvRequest request);
 
         /**
-         * As {@link #call}, for somebody who may leave.
+         * Like {@link #call(KvRequest)}, but ends a watch early if the client disconnects.
          *
-         * @param gone ends when nobody waits for the reply any more
+         * @param gone completes when the client disconnects
          */
         default CompletableFuture<KvReply> call(KvRequest request, CompletableFuture<Void> gone) {
             return call(request);
         }
 
-        /** As {@link #readHere}, for somebody who may leave. */
+        /** Like {@link #readHere(Read)}, but ends a watch early if the client disconnects. */
         default CompletableFuture<Outcome> readHere(Read read, CompletableFuture<Void> gone) {
             return readHere(read);
         }
 
-        /** How this node does; nothing if it does not answer. */
+        /** Returns the node's state for metrics and health checks, or empty if the node does not respond. */
         CompletableFuture<Optional<NodeSample>> sample();
 
-        /** Why no request can be passed on to a leader that is there, in one line; nothing if it can. */
+        /**
+         * Returns a one-line reason if the leader is reachable but the TLS handshake with it fails, and empty
+         * otherwise.
+         */
         CompletableFuture<Optional<String>> distrust(NodeId leader);
 
-        /** Where this node stands; nothing if it does not answer. */
+        /** Returns the node's Raft status, or empty if the node does not respond. */
         CompletableFuture<Optional<JsonObject>> status();
 
-        /** All there is, with what was acknowledged before this was asked; nothing if this node cannot tell, or is telling others. */
+        /**
+         * Returns a snapshot that includes every write acknowledged before this call. The result is empty if the node
+         * cannot confirm the commit index or is serving too many downloads.
+         */
         CompletableFuture<Optional<Download>> snapshot();
 
-        /** Who takes part as far as this node knows; nothing if it does not know or not answer. */
+        /** Returns the node's view of the membership, or empty if the node has none or does not respond. */
         CompletableFuture<Optional<Membership>> membership();
     }
 
-    /** A snapshot as {@link Backup} reads it. */
+    /** A snapshot in the format that {@link Backup} reads. */
     record Download(long revision, HttpParts parts) {}
 
     private final Backend backend;
@@ -94,17 +102,17 @@ final class HttpApi {
         this.v1 = new V1Api(backend, members);
     }
 
-    /** Begins to answer somebody who stays. */
+    /** Handles a request from a client that never disconnects. */
     CompletableFuture<HttpAnswer> answer(String method, String target, Bytes body, Right right) {
         return answer(method, target, body, right, new CompletableFuture<>());
     }
 
     /**
-     * Begins to answer, without waiting for anything.
+     * Handles a request without blocking.
      *
-     * @param target path and query as they were sent
-     * @param right of who asks, which suffices for what the method and the target say
-     * @param gone ends when nobody waits for the answer any more
+     * @param target the path and query as the client sent them
+     * @param right the client's right, which the caller has already checked against the method and target
+     * @param gone completes when the client disconnects
      */
     CompletableFuture<HttpAnswer> answer(
             String method, String target, Bytes body, Right right, CompletableFuture<Void> gone) {
@@ -123,7 +131,7 @@ final class HttpApi {
         });
     }
 
-    /** One of a few words for what a request is about. */
+    /** Returns the request's {@code kind} label for metrics. */
     private static String kind(String method, String path) {
         boolean isV1 = path.startsWith(V1Api.V1);
         if (OperationsApi.has(path)) {
@@ -152,7 +160,7 @@ final class HttpApi {
         }
     }
 
-    /** What the caller has done wrong; the program's own mistakes go on to who sees to them. */
+    /** Converts an {@code IllegalArgumentException} to a 400 response. Any other exception is a bug and is rethrown. */
     private static HttpAnswer malformed(Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause instanceof IllegalArgumentException) {
@@ -161,7 +169,7 @@ final class HttpApi {
         throw new CompletionException(cause);
     }
 
-    /** What is wrong as it is said there: in JSON or in a line. */
+    /** Converts a plain-text error to JSON if the target is under {@code /v1/}. */
     static HttpAnswer inFormOf(String target, HttpAnswer answer) {
         return target.startsWith(V1Api.V1) ? answer.lineInJson() : answer;
     }

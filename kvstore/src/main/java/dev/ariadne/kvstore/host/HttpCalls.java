@@ -29,8 +29,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls servers through {@code POST /v1/rpc}. Connections are kept and shared. The JDK's client does not repeat a POST that may
- * have arrived, as {@link KvRequest} demands.
+ * A transport that sends each request as a {@code POST /v1/rpc}, over pooled connections. The JDK's HTTP client does
+ * not retry a POST that may have arrived, so it meets the requirement of {@link KvRequest}.
  */
 public final class HttpCalls implements Calls, AsyncCalls {
     private static final List<Integer> DENIALS = List.of(401, 403);
@@ -41,16 +41,20 @@ public final class HttpCalls implements Calls, AsyncCalls {
     private final Access access;
     private final HttpClient http;
 
-    /** Calls servers that ask for nothing; null for one of which it is not known where it is. */
+    /**
+     * Creates a transport that uses plain HTTP without credentials.
+     *
+     * @param addresses returns a server's current client address, or null if it is unknown
+     */
     public HttpCalls(Function<NodeId, @Nullable Address> addresses) {
         this(addresses, Access.OPEN);
     }
 
     /**
-     * Calls servers.
+     * Creates a transport with credentials.
      *
-     * @param addresses where servers are now; null for one that is not known
-     * @param access what they ask for
+     * @param addresses returns a server's current client address, or null if it is unknown
+     * @param access the credentials and TLS settings that the servers require
      */
     public HttpCalls(Function<NodeId, @Nullable Address> addresses, Access access) {
         this.addresses = addresses;
@@ -58,12 +62,12 @@ public final class HttpCalls implements Calls, AsyncCalls {
         this.http = access.client().connectTimeout(CONNECT_MAX).build();
     }
 
-    /** Calls servers that never move, and ask for nothing. */
+    /** Creates a transport to servers with fixed addresses, using plain HTTP without credentials. */
     public static HttpCalls to(Map<NodeId, Address> servers) {
         return to(servers, Access.OPEN);
     }
 
-    /** Calls servers that never move. */
+    /** Creates a transport to servers with fixed addresses. */
     public static HttpCalls to(Map<NodeId, Address> servers, Access access) {
         return new HttpCalls(new TreeMap<>(servers)::get, access);
     }
@@ -95,8 +99,8 @@ public final class HttpCalls implements Calls, AsyncCalls {
     }
 
     /**
-     * Sends batches, and waits: with two processors or fewer the JDK starts a thread for each answer that nobody waits for. Its client runs
-     * no code of callers, so it needs no pool.
+     * Returns a carrier that sends batches with blocking calls. On two or fewer processors, the JDK would start a new
+     * thread for each asynchronous response. The carrier's HTTP client runs no user code, so it needs no thread pool.
      */
     BatchingCalls.Carrier carrier() {
         HttpClient direct = access.client()
@@ -157,7 +161,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
                 .build();
     }
 
-    /** @param response null if there is an error */
+    /** @param response null if the request failed with {@code error} */
     private static KvReply reply(
             Address address, KvRequest request, @Nullable HttpResponse<byte[]> response, @Nullable Throwable error) {
         if (response != null && DENIALS.contains(response.statusCode())) {

@@ -23,15 +23,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connection. It has one request under way at a time, so that answers come in the order of the requests, as HTTP demands, and
- * so do their effects; what is sent ahead waits, and when enough waits, nothing more is read. The next request is begun when the answer
- * before it has been taken, so a client that reads slowly holds up itself alone.
+ * Handles one client connection. It executes one request at a time, so both the responses (as HTTP requires) and the
+ * effects are in request order. Pipelined requests are queued, and reading pauses when the queue is full. The next
+ * request starts only after the previous response has been written, so a slow reader delays only itself.
  *
- * <p>What cannot be answered within HTTP's rules (malformed, too long, too slow) is refused and the connection closed: not before the
- * client has seen the answer, which it would not if what it still sends met a closed socket; so the rest is read and thrown away for a while.
+ * <p>A request that is malformed, too large or too slow gets an error response, and the connection is then closed.
+ * Before closing, the handler discards further input for a while. Otherwise that input would cause a TCP reset, and the
+ * client might never see the response.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
-    /** An event: the answer under way is the last. */
+    /** A pipeline event that closes the connection after the current response. */
     static final Object LAST_ANSWER = new Object();
 
     private static final long CHECK_MILLIS = 500;
@@ -41,14 +42,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** What all connections of a front have in common. */
+    /** The state that all connections of one {@link HttpFront} share. */
     static final class Shared {
         private final HttpApi api;
         private final AccessControl access;
         private final HttpLimits limits;
         private final AtomicInteger connections = new AtomicInteger();
 
-        /** In bodies of requests without an answer. */
+        /** The total size of the bodies of all pending requests. */
         private final AtomicLong bodyBytes = new AtomicLong();
 
         Shared(HttpApi api, AccessControl access, HttpLimits limits) {
@@ -58,15 +59,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** What the connection is about. */
     private enum Phase {
-        /** It waits for a request, or for the rest of one. */
+        /** Waiting for a request, or for the rest of one. */
         READING,
-        /** The store has a request. */
+        /** The store is executing a request. */
         WORKING,
-        /** The client has to take an answer. */
+        /** Waiting for the client to read a response. */
         WRITING,
-        /** The client has been told that this is the end, and whatever it still sends is thrown away. */
+        /** The final error response is being sent, and further input is discarded. */
         DRAINING
     }
 
@@ -78,26 +78,28 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final Deque<Request> waiting = new ArrayDeque<>();
     private Phase phase = Phase.READING;
 
-    /** When the phase began, by the monotonic clock. */
+    /** The {@link System#nanoTime} at which the current phase started. */
     private long phaseSince = System.nanoTime();
 
     /** The error that the first request gets because the connection as a whole is rejected; null if the connection is accepted. */
     private @Nullable HttpAnswer connectionRejection;
 
-    /** The last answer, to who cannot go on; null while all is well. Whatever comes after it is thrown away. */
+    /**
+     * The error response that will end the connection, or null if there is none. Once it is set, input is discarded.
+     */
     private @Nullable HttpAnswer refusal;
 
     private boolean lastAnswer;
 
-    /** The answer that is being written part by part; null if none is. */
+    /** The remaining parts of the response that is being streamed, or null if there is none. */
     private @Nullable HttpParts parts;
 
     private @Nullable ScheduledFuture<?> checks;
 
-    /** Ends when nobody waits any more for the answer under way. */
+    /** Completes if the client disconnects before it gets the current response. */
     private CompletableFuture<Void> gone = new CompletableFuture<>();
 
-    /** @param tls null without it */
+    /** @param tls null for plain HTTP */
     HttpConnection(Shared shared, @Nullable SslHandler tls) {
         this.shared = shared;
         this.limits = shared.limits;
@@ -116,7 +118,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 .scheduleWithFixedDelay(() -> check(context), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         int connections = shared.connections.incrementAndGet();
         if (connections > 2 * limits.connectionsMax()) {
-            close(context); // not even a word for so many
+            close(context); // far over the limit: do not spend resources on a response
         } else if (connections > limits.connectionsMax()) {
             connectionRejection = HttpAnswer.line(503, "too many connections: the limit is " + limits.connectionsMax())
                     .with("Retry-After", "1");
@@ -139,7 +141,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable broken) {
-        close(context); // the client hung up in the middle of something
+        close(context); // usually, the client has disconnected abruptly
     }
 
     @Override
@@ -255,7 +257,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Writes the next part of an answer; the one after it when the client has taken this one. */
+    /**
+     * Writes the next part of a streamed response, and continues with the following part once the write has completed.
+     */
     private void writePart(ChannelHandlerContext context, HttpParts rest, boolean keepAlive, boolean chunked) {
         turn(Phase.WRITING);
         if (!rest.hasNext()) {
@@ -265,7 +269,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         Bytes part = rest.next();
-        boolean isChunk = chunked && !part.isEmpty(); // an empty one would be the last
+        boolean isChunk = chunked && !part.isEmpty(); // an empty chunk would end the body
         context.writeAndFlush(HttpResponses.part(context.alloc(), part, isChunk))
                 .addListener((ChannelFuture written) -> {
                     if (written.isSuccess()) {
@@ -284,7 +288,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         next(context);
     }
 
-    /** Reads no more, and gives this answer after those to the requests before. */
+    /** Stops reading requests, and sends the error after the responses to all earlier requests. */
     private void refuse(ChannelHandlerContext context, HttpAnswer answer) {
         refusal = answer;
         decoder.discardInput();
@@ -298,7 +302,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 .addListener((ChannelFuture written) -> {
                     if (written.isSuccess() && context.channel() instanceof SocketChannel socket) {
                         SslHandler tls = socket.pipeline().get(SslHandler.class);
-                        // without a farewell a client must take the answer for cut short (RFC 8446, §6.1)
+                        // Without a close_notify alert, the client must treat the response as truncated (RFC 8446,
+                        // §6.1).
                         ChannelFuture farewell = tls == null ? written : tls.closeOutbound();
                         farewell.addListener(
                                 said -> socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
@@ -313,7 +318,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         phaseSince = System.nanoTime();
     }
 
-    /** Ends what takes too long. */
+    /** Enforces the timeout of the current phase. */
     private void check(ChannelHandlerContext context) {
         long now = System.nanoTime();
         switch (phase) {

@@ -24,11 +24,13 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 before the {@link HttpApi}. A few event loops serve all connections, and nothing waits on them: a request costs no thread.
- * What a client may cost is bounded by {@link HttpLimits}.
+ * The HTTP/1.1 server in front of {@link HttpApi}. A few event loops serve all connections without blocking, so a
+ * request does not need a thread of its own. {@link HttpLimits} bounds the resources that clients can use.
  */
 final class HttpFront implements Closeable {
-    /** One loop answers more than a node can commit; a second one helps machines that have processors to spare. */
+    /**
+     * One event loop can serve more requests than a node can commit. A second one helps if there are spare processors.
+     */
     private static final int LOOPS_MAX = 2;
 
     private static final int CONNECTIONS_WAITING_MAX = 1024;
@@ -47,10 +49,10 @@ final class HttpFront implements Closeable {
     private volatile HttpConnection.@Nullable Shared shared;
 
     /**
-     * Takes the address; connections wait until {@link #start}.
+     * Binds the address. Connections are not accepted until {@link #start} is called.
      *
      * @param pollNanos see {@link PollingHandler}
-     * @param complaints hears in a line of clients that cannot be served as they come, now and then
+     * @param complaints receives rate-limited, one-line warnings about clients that send plain HTTP to an HTTPS port
      */
     HttpFront(Address listen, HttpLimits limits, Security security, long pollNanos, Consumer<String> complaints)
             throws IOException {
@@ -85,7 +87,7 @@ final class HttpFront implements Closeable {
         return ((InetSocketAddress) server.localAddress()).getPort();
     }
 
-    /** What serves the connections, for others to use that do not wait. */
+    /** Returns the event loops, which other non-blocking code may share. */
     EventLoopGroup loops() {
         return loops;
     }
@@ -95,12 +97,12 @@ final class HttpFront implements Closeable {
         server.config().setAutoRead(true);
     }
 
-    /** Takes no more connections; those that are open go on. */
+    /** Stops accepting connections. Open connections are still served. */
     void stopAccepting() {
         server.close().awaitUninterruptibly();
     }
 
-    /** Takes no more requests; returns when those under way are answered, or after so long. */
+    /** Stops accepting requests, and waits up to the given time for the responses to the requests in flight. */
     void drain(long millisMax) {
         stopAccepting();
         for (Channel connection : connections) {
@@ -109,7 +111,7 @@ final class HttpFront implements Closeable {
         connections.newCloseFuture().awaitUninterruptibly(millisMax);
     }
 
-    /** Lets answers that are there go out, and stops. */
+    /** Waits briefly for pending responses to be sent, then stops the server. */
     @Override
     public void close() {
         drain(LAST_ANSWERS_MILLIS);
@@ -117,13 +119,13 @@ final class HttpFront implements Closeable {
         loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(TERMINATION_MILLIS);
     }
 
-    /** Puts between bytes and the store what makes requests of them. */
+    /** Installs the HTTP decoder and the connection handler in the channel's pipeline. */
     static <C extends Channel> C pipeline(C channel, HttpConnection connection) {
         channel.pipeline().addLast(connection.decoder(), connection);
         return channel;
     }
 
-    /** What is between a connection and HTTP; null for nothing. */
+    /** Returns the TLS handler for a new connection, or null for plain HTTP. */
     private @Nullable SslHandler tls() {
         SSLContext context = security.clients();
         if (context == null) {

@@ -7,19 +7,20 @@ import dev.ariadne.raft.host.OpenFiles;
 import java.time.Duration;
 
 /**
- * What clients may cost before the store is asked anything.
+ * Limits on the resources that HTTP clients can use on a node.
  *
- * @param connectionsMax open at once; one more is told so and closed
- * @param lineBytesMax of a request line: the longest key, percent-encoded, and a value to compare with of moderate size
- * @param headersBytesMax of all headers of a request
- * @param bodyBytesMax of one body
- * @param bodiesBytesMax of all bodies that are here, whole or in part, for requests without an answer
- * @param pipelinedMax requests that are read ahead on a connection while one is under way
- * @param operationsMax under way here for clients over HTTP; and as many requests of other nodes. Who comes when there are so many is refused
- *     at once, so that those who were let in do not wait for long
- * @param watchesMax under way over HTTP: each looks at whatever changes
- * @param requestNanos how long a request may be under way to here, from its first byte
- * @param answerNanos how long a client may take to read an answer
+ * @param connectionsMax the maximum number of open connections. A further connection gets 503 and is closed.
+ * @param lineBytesMax the maximum size of a request line. It should fit the longest percent-encoded key and an expected
+ *     value of moderate size.
+ * @param headersBytesMax the maximum total size of a request's headers
+ * @param bodyBytesMax the maximum size of one request body
+ * @param bodiesBytesMax the maximum total size of the bodies of all pending requests, including partially received ones
+ * @param pipelinedMax the maximum number of requests to read ahead on a connection while one request is executing
+ * @param operationsMax the maximum number of concurrent client operations, and separately of concurrent requests from
+ *     other nodes. Further requests are rejected immediately, which keeps the latency of the accepted ones low.
+ * @param watchesMax the maximum number of concurrent watches. Every watch has to examine every change.
+ * @param requestNanos how long a client may take to send a request, from its first byte
+ * @param answerNanos how long a client may take to read a response
  * @param idleNanos how long a connection may be idle
  */
 public record HttpLimits(
@@ -34,9 +35,9 @@ public record HttpLimits(
         long requestNanos,
         long answerNanos,
         long idleNanos) {
-    /** A body may be a compare-and-set of the longest key and values, encoded. */
+    /** The default limits. The body limit fits an encoded compare-and-set with the longest key and values. */
     public static final HttpLimits DEFAULT = new HttpLimits(
-            OpenFiles.share(4, 4096), // up to twice as many are told that they are too many
+            OpenFiles.share(4, 4096), // as many connections again may be open while they are rejected
             64 << 10,
             16 << 10,
             2 * KvOperation.VALUE_BYTES_MAX + KvOperation.KEY_BYTES_MAX + 1024,

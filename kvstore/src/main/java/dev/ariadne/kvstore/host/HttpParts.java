@@ -4,13 +4,13 @@ import dev.ariadne.raft.log.Bytes;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** An answer that is made while it is sent, part by part. One thread at a time. */
+/** A response body that is produced part by part while it is sent. This class is not thread-safe. */
 final class HttpParts implements Iterator<Bytes> {
     private final Iterator<Bytes> parts;
     private final Runnable onEnd;
     private boolean ended;
 
-    /** @param onEnd runs once, when there is no more or nobody wants more */
+    /** @param onEnd runs once, when the parts are exhausted or {@link #end} is called */
     HttpParts(Iterator<Bytes> parts, Runnable onEnd) {
         this.parts = parts;
         this.onEnd = onEnd;
@@ -32,7 +32,7 @@ final class HttpParts implements Iterator<Bytes> {
         return parts.next();
     }
 
-    /** Nobody wants more. */
+    /** Abandons the remaining parts. */
     void end() {
         if (!ended) {
             ended = true;

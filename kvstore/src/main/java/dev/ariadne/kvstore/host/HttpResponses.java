@@ -12,43 +12,51 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Answers as they go over the wire, each piece in one buffer. Netty's encoder would need a table of headers for every answer, which
- * shows in the rate of puts. No header holds anything that a client has sent.
+ * Encodes HTTP responses, with one buffer for each write. Netty's encoder is not used, because it needs a header table
+ * for every response, which measurably reduces put throughput. No header contains client input, so header values need
+ * no escaping.
  */
 final class HttpResponses {
-    /** RFC 9110, §5.6.7. */
+    /** The date format of RFC 9110, §5.6.7. */
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
 
     private static final String END = "\r\n";
 
-    /** A second and how it is written. */
+    /** A second since the epoch and its formatted date. */
     private record Moment(long second, String text) {}
 
     private static volatile Moment lastMoment = new Moment(0, "");
 
     private HttpResponses() {}
 
-    /** That the body may come. */
+    /** Encodes {@code 100 Continue}. */
     static ByteBuf goAhead(ByteBufAllocator buffers) {
         return buffer(buffers, "HTTP/1.1 100 Continue" + END + END, Bytes.EMPTY, "");
     }
 
-    /** @param keepAlive whether another request may follow */
+    /**
+     * Encodes a complete response.
+     *
+     * @param keepAlive whether the connection stays open for another request
+     */
     static ByteBuf whole(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive) {
         return buffer(buffers, text(answer, keepAlive, false), answer.body(), "");
     }
 
     /**
-     * The head alone: to who asked for no more, or before the parts.
+     * Encodes only the status line and headers, for a HEAD request or a streamed response.
      *
-     * @param chunked whether chunks follow
+     * @param chunked whether a chunked body follows
      */
     static ByteBuf head(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive, boolean chunked) {
         return buffer(buffers, text(answer, keepAlive, chunked), Bytes.EMPTY, "");
     }
 
-    /** A part of a body; an empty one ends it. Without chunks it takes the end of the connection to do so. */
+    /**
+     * Encodes one part of a streamed body. An empty chunk ends a chunked body. An unchunked body ends when the
+     * connection closes.
+     */
     static ByteBuf part(ByteBufAllocator buffers, Bytes part, boolean chunked) {
         return chunked
                 ? buffer(buffers, Integer.toHexString(part.length()) + END, part, END)

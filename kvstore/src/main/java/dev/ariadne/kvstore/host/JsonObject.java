@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object to be written, its members in the order in which they were put. */
+/** Builds a JSON object. Members are written in insertion order. */
 final class JsonObject {
     private final Map<String, @Nullable Object> members = new LinkedHashMap<>();
 
@@ -58,7 +58,7 @@ final class JsonObject {
         out.append(']');
     }
 
-    /** RFC 8259, §7: quotation mark, backslash and control characters cannot stand for themselves. */
+    /** Escapes quotation marks, backslashes and control characters, as RFC 8259, §7 requires. */
     private static void quote(StringBuilder out, String text) {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {

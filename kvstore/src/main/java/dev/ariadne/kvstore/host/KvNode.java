@@ -40,9 +40,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One node of the store: a {@link KvServer} with its directory, its loop, its peers and its clients. */
+/**
+ * A running node of the store: a {@link KvServer} with its data directory, node loop, peer transport and HTTP server.
+ */
 public final class KvNode implements Closeable {
-    /** How long requests that are under way when a node is shut down may take; watches may wait for longer, and end then. */
+    /**
+     * How long a graceful shutdown waits for in-flight requests. Watches that would wait longer are ended after this
+     * time.
+     */
     private static final long DRAIN_MILLIS = 3_000;
 
     private static final long HAND_OVER_PAUSE_NANOS = 10_000_000;
@@ -51,10 +56,10 @@ public final class KvNode implements Closeable {
     private final NodeLoop loop;
     private final TcpTransport transport;
 
-    /** Before {@link #transport}; for the loop alone. */
+    /** Feeds {@link #transport}. Used only on the node loop. */
     private final CoalescingOutbox outbox;
 
-    /** Before {@link #outbox}; for the loop alone. */
+    /** Feeds {@link #outbox}. Used only on the node loop. */
     private final PacingOutbox pacing;
 
     private final HttpFront http;
@@ -62,52 +67,57 @@ public final class KvNode implements Closeable {
     private final NodeLog log;
     private final Questions questions;
 
-    /** For the loop alone. */
+    /** Used only on the node loop. */
     private final Outages outages;
 
     private final CommittedMark committed;
 
     private final PromiseNote promises;
 
-    /** For operators; once for each reason. */
+    /** Reports problems to the operator, once for each reason. */
     private final Consumer<String> refusals;
 
-    /** Members that the leader here has nothing to do with. For the loop alone. */
+    /** The members that this leader ignores because their logs contradict its own. Used only on the node loop. */
     private Map<NodeId, String> contradicting = Map.of();
 
-    /** Touched by the loop alone. */
+    /** Used only on the node loop. */
     private final KvServer server;
 
-    /** For the loop alone. */
+    /** Used only on the node loop. */
     private final NodeView view;
 
-    /** Who takes part, as far as is known here; empty at first. Written by the loop alone. */
+    /** The members known to this node; initially empty. Written only on the node loop. */
     private volatile AddressBook members = AddressBook.EMPTY;
 
-    /** Who may lead: the members, or this node as long as it knows of none. */
+    /** The possible leaders: all members, or only this node while it knows no members. */
     private volatile List<NodeId> candidates;
 
-    /** The last entry of the newest snapshot that was told of. Touched by the loop alone. */
+    /** The index of the newest snapshot that has been logged and counted. Used only on the node loop. */
     private long snapshotIndex;
 
-    /** What to close, the last first; guarded by this. */
+    /** The resources to close, in reverse order of opening. Guarded by {@code this}. */
     private final Deque<Closeable> open;
 
     /**
-     * Starts a node; when this returns, it serves. An empty or absent directory is formatted, which makes the node a new one; its
-     * peers, if they ever met another under its id, will not talk to it. One that joins has introduced itself when this returns.
+     * Starts a node and returns when it is accepting requests.
      *
-     * @throws IllegalArgumentException if the directory is empty and the node is none of the first members, but does not join them
-     * @throws IOException with one line that says what is wrong with the directory or an address, or why the node cannot join
+     * <p>An empty or missing data directory is formatted, which gives the node a new incarnation. Peers that have met
+     * another incarnation with the same ID will reject the node. A node that joins a cluster has registered its
+     * incarnation by the time this method returns.
+     *
+     * @throws IllegalArgumentException if the directory is empty, and the node is neither an initial member nor
+     *     configured to join
+     * @throws IOException with a one-line message if the directory or an address cannot be used, or if the node cannot
+     *     join
      */
     public static KvNode start(KvNodeConfig config, NodeListener listener) throws IOException {
         return start(config, listener, System::nanoTime);
     }
 
     /**
-     * Starts a node whose ticks and leases go by a clock of its own.
+     * Starts a node that uses the given clock for its ticks and leases.
      *
-     * @param clock gives monotonic nanoseconds
+     * @param clock returns monotonic nanoseconds
      */
     public static KvNode start(KvNodeConfig config, NodeListener listener, LongSupplier clock) throws IOException {
         Deque<Closeable> open = new ArrayDeque<>();
@@ -150,7 +160,7 @@ public final class KvNode implements Closeable {
         outages = new Outages(log, config.raft(), transport::trouble);
         Identity self = server.node().identity();
         snapshotIndex = server.node().snapshotIndex();
-        server.flush(); // applies what is known to be committed, and so learns who the others are
+        server.flush(); // applies the entries known to be committed, which restores the membership
         AddressBook found = server.node().status().last().index() == 0
                 ? new ClusterJoin(config).introduce(self)
                 : server.node().addresses();
@@ -194,7 +204,10 @@ public final class KvNode implements Closeable {
         log.started(self, clients(), config.listen(), config.data());
     }
 
-    /** On the thread that watches the membership, every now and then. */
+    /**
+     * Persists the commit mark and the peers' acknowledgements, and returns the node's view of the cluster. The
+     * {@link MembershipWatch} thread calls this periodically.
+     */
     private @Nullable Standing standing() {
         Long durable = questions.await(now -> server.node().durableCommit());
         if (durable != null) {
@@ -207,7 +220,7 @@ public final class KvNode implements Closeable {
         return questions.await(now -> new Standing(view.leader(), view.membership()));
     }
 
-    /** Without the mark less is noticed, and nothing is lost. */
+    /** Persists the commit index. A failure loses no data; it only weakens the detection of a truncated log. */
     private void mark(long durable) {
         try {
             committed.write(durable);
@@ -216,7 +229,10 @@ public final class KvNode implements Closeable {
         }
     }
 
-    /** As little is lost without this one. */
+    /**
+     * Persists the peers' acknowledgements. A failure loses no data; it only weakens the detection of rolled-back
+     * disks.
+     */
     private void note(Map<Identity, Promised> heard) {
         try {
             promises.write(heard);
@@ -225,7 +241,7 @@ public final class KvNode implements Closeable {
         }
     }
 
-    /** When the loop has ended. */
+    /** Writes both records one last time. The node loop must have stopped. */
     private void closeMark() throws IOException {
         mark(server.node().durableCommit());
         committed.close();
@@ -240,19 +256,19 @@ public final class KvNode implements Closeable {
         transport.members(found);
     }
 
-    /** Where it serves clients. */
+    /** Returns the address at which the node serves clients. */
     public Address clients() {
         return new Address(config.clients().host(), http.port());
     }
 
-    /** The same with its scheme. */
+    /** Returns the client address as an {@code http} or {@code https} URL. */
     public String url() {
         return (config.security().clients() == null ? "http://" : "https://") + clients();
     }
 
     /**
-     * Stops without losing anything that can be kept: takes no more connections, hands leadership over, lets what is under way end, and
-     * closes. What does not work out in time is left.
+     * Shuts the node down gracefully. The node stops accepting connections, transfers leadership, waits for in-flight
+     * requests, and closes. A step that does not finish in time is abandoned.
      */
     public void shutdown() throws IOException {
         log.stopping();
@@ -262,7 +278,7 @@ public final class KvNode implements Closeable {
         close();
     }
 
-    /** Returns when this node does not lead, or not for lack of trying. */
+    /** Tries to transfer leadership, for at most two election timeouts. */
     private void handOver() {
         long start = System.nanoTime();
         long patience = 2L * config.raft().electionTicks() * config.raft().tickNanos();
@@ -281,7 +297,7 @@ public final class KvNode implements Closeable {
         log.handedOver(false);
     }
 
-    /** Asks the voter with most of the log to lead, if this node leads and there is another; returns whether it did. */
+    /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
     private boolean askToLead(long now) {
         RaftNode node = server.node();
         Optional<NodeId> successor = node.status().progress().entrySet().stream()
@@ -295,7 +311,7 @@ public final class KvNode implements Closeable {
         return node.isLeader() && successor.isPresent();
     }
 
-    /** Stops at once. */
+    /** Stops the node immediately, without transferring leadership. */
     @Override
     public synchronized void close() throws IOException {
         closeAll(open);
@@ -313,7 +329,7 @@ public final class KvNode implements Closeable {
         return new RaftNode(config.raft(), loop.now(), measured, workers, pacing, machine, random, this::happened);
     }
 
-    /** On the loop. */
+    /** Called on the node loop. */
     private void happened(RaftEvent event) {
         metrics.happened(event);
         log.happened(event);
@@ -322,13 +338,13 @@ public final class KvNode implements Closeable {
         }
     }
 
-    /** On the thread of the storage worker. */
+    /** Called on the storage worker's thread. */
     private void synced(long nanos) {
         metrics.synced(nanos);
         log.synced(nanos);
     }
 
-    /** The server as its loop sees it. */
+    /** Adapts the server to the node loop. */
     private final class Looped implements NodeLoop.Node {
         private final NodeBackend backend;
 
@@ -402,7 +418,7 @@ public final class KvNode implements Closeable {
         }
     }
 
-    /** What comes from other nodes, on many threads. */
+    /** Receives input from other nodes. Called on many threads. */
     private final class Arrivals implements Receiver {
         @Override
         public void receive(Identity from, Message message) {

@@ -16,19 +16,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link KvNode} is to be.
+ * The configuration of a {@link KvNode}.
  *
- * @param id its name in the cluster, from 1
- * @param listen where it listens for other nodes
- * @param cluster where the first members of the cluster listen for each other, in the order of their ids and the same for all; for
- *     a node that joins, where some members listen. Once a node has a log, that says who the others are
- * @param joins whether, if its directory is empty, it is to become a member of a cluster that runs already, rather than one of
- *     the first
- * @param clients where this node listens for clients; port 0 for any
- * @param data its directory
- * @param security what it asks of others and shows them
- * @param http what clients may cost
- * @param pollNanos how long its threads look for more work before they sleep, while that comes so soon; zero for not at all
+ * @param id the node's ID, starting at 1
+ * @param listen the address at which the node listens for other nodes
+ * @param cluster the peer addresses of the initial members, in the order of their IDs and identical on all of them. For
+ *     a joining node, the addresses of some current members. Once the node has a log, the membership in the log takes
+ *     precedence.
+ * @param joins whether a node with an empty directory joins an existing cluster instead of being an initial member
+ * @param clients the address at which the node listens for clients; port 0 selects any free port
+ * @param data the data directory
+ * @param security the TLS and authentication settings
+ * @param http the limits for HTTP clients
+ * @param pollNanos how long the node's threads busy-poll before they sleep, as long as work keeps arriving within that
+ *     time; zero disables polling
  */
 public record KvNodeConfig(
         int id,
@@ -42,7 +43,10 @@ public record KvNodeConfig(
         Security security,
         HttpLimits http,
         long pollNanos) {
-    /** For use by a few hundred clients. A watch ends before the proxies on its way give up, which most do after a minute. */
+    /**
+     * Server settings for a few hundred clients. Watches end after 55 seconds, because most proxies time out after a
+     * minute.
+     */
     public static final ServerConfig SERVER = new ServerConfig(10_000, 10_000, 10_000, 55_000_000_000L, 1_000_000_000);
 
     public KvNodeConfig {
@@ -57,8 +61,8 @@ public record KvNodeConfig(
     }
 
     /**
-     * What is wrong with this for a node that has nothing on its disk yet; null if nothing is. Later, its log says where the others are, and
-     * that may have changed.
+     * Returns why this configuration is invalid for a node with an empty disk, or null if it is valid. The check does
+     * not apply to a node with a log, because the addresses in the log may have changed since the cluster was created.
      */
     @Nullable
     String objectionToNew() {
@@ -70,17 +74,19 @@ public record KvNodeConfig(
                         + "; use --join to join an existing cluster";
     }
 
-    /** Whether it listens on all addresses of its machine, and the others reach it at its place in the cluster. */
+    /**
+     * Returns whether the node listens on a wildcard address. Its peers then reach it at its address in the cluster.
+     */
     boolean listensEverywhere() {
         return listen.host().equals("0.0.0.0") || listen.host().equals("[::]");
     }
 
-    /** Whether the others may look for this node at an address. */
+    /** Returns whether peers may be able to reach this node at the given address. */
     boolean isAt(String address) {
         return address.equals(listen.toString()) || listensEverywhere();
     }
 
-    /** Of a node that does not poll. */
+    /** Creates a configuration without polling. */
     public KvNodeConfig(
             int id,
             Address listen,
@@ -95,7 +101,7 @@ public record KvNodeConfig(
         this(id, listen, cluster, joins, clients, data, raft, server, security, http, 0);
     }
 
-    /** Of a node that asks nothing of anybody, with the usual limits. */
+    /** Creates a configuration without polling, TLS or authentication, and with the default HTTP limits. */
     public KvNodeConfig(
             int id,
             Address listen,
@@ -112,13 +118,13 @@ public record KvNodeConfig(
         return NodeId.of(id);
     }
 
-    /** Where others may listen. */
+    /** Returns the configured peer addresses, except for this node's own. */
     List<Address> others() {
         Address own = listensEverywhere() && !joins && id <= cluster.size() ? cluster.get(id - 1) : listen;
         return cluster.stream().filter(address -> !address.equals(own)).toList();
     }
 
-    /** The first members. Who has the disk of which incarnation shows when they meet. */
+    /** Returns the initial members. Their incarnations are unknown until the nodes first connect. */
     AddressBook firstMembers() {
         AddressBook first = AddressBook.EMPTY;
         for (int i = 1; i <= cluster.size(); i++) {
@@ -128,8 +134,8 @@ public record KvNodeConfig(
     }
 
     /**
-     * Of the cluster that these addresses begin. It follows from them, so that nodes that were given different lists do not mistake
-     * each other for peers.
+     * Returns the ID of a cluster that is created with these addresses. The ID is a hash of the addresses, so nodes
+     * that were given different lists do not accept each other as peers.
      */
     long firstClusterId() {
         String addresses = cluster.stream().map(Address::toString).collect(Collectors.joining(","));

@@ -23,11 +23,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of the membership, one member at a time. A request is checked first against what this node knows, which includes all that was
- * answered before; what is decided is decided by the leader. The list is what this node knows, which may be a little old.
+ * Serves the membership routes, which change one member at a time. This node first validates a request against its own
+ * membership, which includes every change acknowledged before the request. The leader makes the final decision. The
+ * member list comes from this node's local state and may be slightly out of date.
  */
 final class MembersApi {
-    /** What must be true of an id that stands for a node. */
     private static final long ID_MAX = Integer.MAX_VALUE;
 
     private final HttpApi.Backend backend;
@@ -36,7 +36,11 @@ final class MembersApi {
         this.backend = backend;
     }
 
-    /** @throws IllegalArgumentException if this cannot be the id of a node; as in raftexample it may be hexadecimal */
+    /**
+     * Parses a node ID. As in raftexample, the ID may be hexadecimal.
+     *
+     * @throws IllegalArgumentException if the text is not a valid node ID
+     */
     static NodeId id(String text) {
         checkArgument(text.matches("0[xX][0-9a-fA-F]{1,15}|[0-9]{1,15}"), "'%s' is not a valid node ID", text);
         boolean isHexadecimal = text.startsWith("0x") || text.startsWith("0X");
@@ -46,10 +50,10 @@ final class MembersApi {
     }
 
     /**
-     * Adds a node, or says where a member is now. Nobody votes before it has caught up, or a node that does not come would stand in the way
-     * of a majority.
+     * Adds a node, or updates the address of an existing member. A new node always starts as a learner, because a voter
+     * that never starts could block commits.
      *
-     * @param toVote whether the leader gives a new node a vote as soon as it can
+     * @param toVote whether the leader promotes the new node automatically once it has caught up
      */
     CompletableFuture<HttpAnswer> add(NodeId id, Bytes body, boolean toVote) {
         Address address = Address.parse(body.toUtf8().strip());
@@ -80,7 +84,7 @@ final class MembersApi {
         });
     }
 
-    /** Gives a learner a vote, if the leader finds that it has caught up. */
+    /** Promotes a learner, if the leader finds that it has caught up. */
     CompletableFuture<HttpAnswer> promote(NodeId id) {
         return knowing(now -> {
             if (!now.configuration().members().contains(id)) {
@@ -90,7 +94,7 @@ final class MembersApi {
         });
     }
 
-    /** Asks the leader to hand over. */
+    /** Asks the leader to transfer leadership to the given voter. */
     CompletableFuture<HttpAnswer> lead(NodeId id) {
         return knowing(now -> now.configuration().isVoter(id)
                 ? execute(new TransferLeadership(id))
@@ -102,12 +106,15 @@ final class MembersApi {
         return told(now -> HttpAnswer.json(describe(now)).atOnce());
     }
 
-    /** Answers from a membership that is no older than the question, unless nobody can tell. */
+    /**
+     * Responds based on an up-to-date membership, by performing a linearizable read first. If that read fails, the
+     * local membership is used anyway.
+     */
     private CompletableFuture<HttpAnswer> knowing(Function<Membership, CompletableFuture<HttpAnswer>> answer) {
         return backend.readHere(new Get(Bytes.EMPTY)).thenCompose(anything -> told(answer));
     }
 
-    /** Answers from what this node knows of the membership. */
+    /** Responds based on this node's local membership. */
     private CompletableFuture<HttpAnswer> told(Function<Membership, CompletableFuture<HttpAnswer>> answer) {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)

@@ -5,7 +5,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Who takes part in the cluster, where they are and who leads them, as far as one node knows. */
+/** One node's view of the cluster: the configuration, the members' addresses and the leader. */
 record Membership(
         Configuration configuration,
         AddressBook addresses,

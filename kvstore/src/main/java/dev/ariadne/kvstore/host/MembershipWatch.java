@@ -16,20 +16,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's eye on its own membership. One of the first members says, once there is a leader, of which incarnation it is: until that
- * is in the log, only those that have met it know. And a node that hears of no leader, or of its own removal, asks the others
- * whether it is still a member, since those who removed it do not call it any more.
+ * A background thread that monitors this node's own membership. It has two tasks.
+ *
+ * <p>On an initial member, it commits the node's incarnation once there is a leader. Until then, only the peers that
+ * have connected to the node know its incarnation.
+ *
+ * <p>If the node has no leader or has applied its own removal, the thread asks the other members whether the node is
+ * still a member. This is necessary because the cluster stops contacting a node that it has removed.
  */
 final class MembershipWatch implements Closeable {
     private static final long PAUSE_MILLIS = 300;
 
-    /** Looks in a row without a leader, longer than an election mostly takes, before it asks around. */
+    /** The number of consecutive checks without a leader before the peers are queried. This outlasts most elections. */
     private static final int ALONE_MAX = 8;
 
     /**
-     * Where a node stands.
+     * A node's current view of the cluster.
      *
-     * @param membership as of the last applied entry; null while there is none
+     * @param membership the membership at the last applied entry, or null if there is none yet
      */
     record Standing(@Nullable NodeId leader, @Nullable Snapshot membership) {}
 
@@ -41,18 +45,18 @@ final class MembershipWatch implements Closeable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "membership-watch");
 
-    /** Looks in a row without a leader. */
+    /** The number of consecutive checks without a leader. */
     private int alone;
 
-    /** Looks in a row by which it is no member. */
+    /** The number of consecutive checks that found this node removed. */
     private int denials;
 
     /**
-     * @param wire what other nodes are asked over
-     * @param standing asks the node; null if it does not answer
-     * @param client does an operation
-     * @param removed runs once, if the node is no member any more
-     * @param failures of this eye: a node must not go on without it
+     * @param wire the connection settings for querying other nodes
+     * @param standing queries this node; returns null if it does not respond
+     * @param client executes an operation on the cluster
+     * @param removed runs once if the node has been removed
+     * @param failures notified if this thread fails; the node must then stop
      */
     MembershipWatch(
             Identity self,
@@ -98,17 +102,18 @@ final class MembershipWatch implements Closeable {
         alone = leader == null ? alone + 1 : 0;
         if (contact == null || alone > ALONE_MAX) {
             denials = isRemoved(membership) ? denials + 1 : 0;
-            return denials > 1; // what one look says may be just about to change
+            return denials > 1; // a single check may see a membership that is about to change
         }
         denials = 0;
         if (leader != null && contact.incarnation() == 0) {
-            client.accept(ClusterJoin.introduction(self, contact)); // and if that fails, the next time
+            client.accept(ClusterJoin.introduction(self, contact)); // retried at the next check if it fails
         }
         return false;
     }
 
     /**
-     * Whether most of the others say so, of whom one has applied no less than this node: a few might not have heard of its addition.
+     * Returns whether a majority has responded, and the newest response omits this node and is at least as recent as
+     * this node's own membership. A lagging minority might not know yet that the node was added.
      */
     private boolean isRemoved(Snapshot membership) {
         Discovery discovery =

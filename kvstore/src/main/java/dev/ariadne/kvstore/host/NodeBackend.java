@@ -27,27 +27,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The node as its HTTP interface sees it, on many threads. */
+/** Connects the HTTP API to the node. Called on many threads. */
 final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
-    /** How long a request from elsewhere may wait here; its sender asks again. */
+    /** How long an RPC may wait on this node. After that, the reply is {@code Unknown} and the sender retries. */
     private static final long RPC_NANOS = Duration.ofSeconds(3).toNanos();
 
-    /** How long a leader has to show its certificate to who asks whether this node is ready. */
+    /** How long a readiness check waits for the TLS handshake with the leader. */
     private static final long DISTRUST_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** Snapshots that clients read at the same time: each keeps from being freed what it shows and is over. */
+    /**
+     * The maximum number of concurrent snapshot downloads. Each download keeps an old version of the state in memory.
+     */
     private static final int DOWNLOADS_MAX = 2;
 
-    /** The id of requests whose answers need not find anybody. */
+    /** The ID for requests whose replies do not have to be matched by ID. */
     static final RequestId NOBODY = new RequestId(0, 0);
 
     private final NodeId self;
     private final NodeLoop loop;
 
-    /** Touched by {@link #loop} alone. */
+    /** Used only on {@link #loop}. */
     private final KvServer server;
 
-    /** For {@link #loop} alone. */
+    /** Used only on {@link #loop}. */
     private final NodeView view;
 
     private final Questions questions;
@@ -55,25 +57,25 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
     private final AsyncKvClient clients;
     private final List<Handover> handovers = new ArrayList<>();
 
-    /** Room for operations of clients over HTTP, each under a session of this node. */
+    /** Limits the concurrent operations of HTTP clients. Each operation uses one of this node's sessions. */
     private final Semaphore operations;
 
-    /** Room for requests of other nodes. */
+    /** Limits the concurrent RPCs, such as requests that other nodes have forwarded. */
     private final Semaphore requests;
 
     private final Semaphore watches;
 
-    /** Reads so far that have a name of their own. */
+    /** Generates request IDs for the reads that need a unique one. */
     private final AtomicLong named = new AtomicLong();
 
     private final Semaphore downloads = new Semaphore(DOWNLOADS_MAX);
 
     /**
-     * A backend; nothing happens before {@link #loop} runs.
+     * Creates a backend. No request is processed until {@link #loop} runs.
      *
-     * @param fronts the event loops from which requests come
-     * @param candidates who may lead, as far as is known when something is asked
-     * @param others calls other nodes
+     * @param fronts the event loops that submit requests
+     * @param candidates supplies the possible leaders when an operation starts
+     * @param others the transport to other nodes
      */
     NodeBackend(
             NodeId self,
@@ -97,7 +99,7 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
         fronts.forEach(front -> handovers.add(new Handover(front, loop, server::request)));
     }
 
-    /** Hands out what was answered; at the end of each turn of the loop. */
+    /** Delivers the completed replies. Call this at the end of each iteration of the node loop. */
     void deliver() {
         handovers.forEach(Handover::deliver);
     }
@@ -156,7 +158,7 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
         return call(new KvRequest(NOBODY, read)).thenApply(NodeBackend::outcome);
     }
 
-    /** A watch needs a name, so that it can be told from others when its client leaves. */
+    /** Gives the read a unique ID, so that a watch can be ended when its client disconnects. */
     @Override
     public CompletableFuture<Outcome> readHere(Read read, CompletableFuture<Void> gone) {
         RequestId id = new RequestId(NOBODY.client(), named.incrementAndGet());
@@ -172,7 +174,7 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
 
     @Override
     public CompletableFuture<Optional<HttpApi.Download>> snapshot() {
-        // what is applied here once this is answered is no older than all that was acknowledged before
+        // After a linearizable read, the local state includes every write that was acknowledged earlier.
         return readHere(new Get(Bytes.EMPTY))
                 .thenCompose(outcome -> outcome instanceof Outcome.Done
                         ? questions.ask(now -> copy())
@@ -218,7 +220,7 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
         return questions.ask(now -> view.status());
     }
 
-    /** What is under way ends as if its time were up. */
+    /** Ends the operations in progress as if they had timed out. */
     @Override
     public void close() {
         clients.close();

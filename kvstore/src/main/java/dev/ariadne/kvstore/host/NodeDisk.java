@@ -23,14 +23,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of a node: formatted if it is new, and refused if it is another's. */
+/**
+ * A node's data directory. This class formats a new directory, and rejects one that is outdated or belongs to another
+ * node or cluster.
+ */
 final class NodeDisk implements Closeable {
-    /** Recovers the replica that is on a disk. */
+    /** Recovers the replica from a disk. */
     interface Recovery {
         RaftNode from(FileDisk disk) throws IOException;
     }
 
-    /** To wait for one that may be about to start as well. */
+    /** How long to wait for a peer's response. The wait is short, because the peer may be starting at the same time. */
     private static final int ANSWER_MILLIS_MAX = 250;
 
     private final KvNodeConfig config;
@@ -45,7 +48,10 @@ final class NodeDisk implements Closeable {
         return new NodeDisk(config, FileDisk.open(config.data()));
     }
 
-    /** @throws IllegalArgumentException if there is no log yet that says where the others are, and the configuration does not say it */
+    /**
+     * @throws IllegalArgumentException if the directory has no log yet, and the node is neither an initial member nor
+     *     configured to join
+     */
     static void requirePlace(KvNodeConfig config) throws IOException {
         String objection = config.objectionToNew();
         if (objection != null && isEmpty(config.data())) {
@@ -63,7 +69,9 @@ final class NodeDisk implements Closeable {
         }
     }
 
-    /** Makes an empty disk that of a new node. What is left of formatting that was cut short is empty, too. */
+    /**
+     * Formats the disk if it is empty. A disk with only the temporary files of an interrupted format counts as empty.
+     */
     void formatIfNew(KnownPeers known) throws IOException {
         if (!disk.list().stream().allMatch(name -> name.endsWith(".tmp"))) {
             return;
@@ -76,7 +84,7 @@ final class NodeDisk implements Closeable {
         Bootstrap.format(disk, self, config.joins() ? AddressBook.EMPTY : config.firstMembers());
     }
 
-    /** @throws IOException with one line that says why there is no replica of this node here */
+    /** @throws IOException with a one-line message if the disk does not contain a usable replica of this node */
     RaftNode recover(Recovery recovery) throws IOException {
         try {
             RaftNode node = recovery.from(disk);
@@ -88,11 +96,15 @@ final class NodeDisk implements Closeable {
         } catch (CorruptException e) {
             throw new IOException(disk + " is damaged: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
-            throw new IOException(disk + " cannot be used: " + e.getMessage(), e); // by a machine of other limits
+            // For example, the snapshot was written with a different session limit.
+            throw new IOException(disk + " cannot be used: " + e.getMessage(), e);
         }
     }
 
-    /** Addresses may change, and members come and go; but not all of them unnoticed. */
+    /**
+     * Checks that the log and the configuration share at least one address. Members may move, join and leave, but a
+     * list without any overlap suggests the wrong directory.
+     */
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
         if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
@@ -104,7 +116,7 @@ final class NodeDisk implements Closeable {
         }
     }
 
-    /** @throws IOException if the log lacks its last records, which it had before; says what to do */
+    /** @throws IOException if the log ends before an entry that this node had recorded as committed */
     void requireWhole(RaftNode node) throws IOException {
         long committed = CommittedMark.read(config.data(), node.identity());
         long last = node.status().last().index();
@@ -114,17 +126,22 @@ final class NodeDisk implements Closeable {
         }
     }
 
-    /** What to do with a disk that must not take part any more. */
+    /** Returns the instructions for replacing a disk that must not be used again. */
     private String replace() {
         return "Move the directory away, remove node " + config.id() + " from the cluster (DELETE /v1/members/" + config.id()
                 + "), add it again, and start it with an empty directory and --join";
     }
 
     /**
-     * The others have to be those that this log knows, or to know this node, and to have been promised no more than it holds. Clusters that were begun with the same addresses have the same
-     * name; a node that comes back from an earlier one would confuse the present one with promises that nobody there was given.
+     * Asks the peers whether this disk belongs to the current cluster and is up to date. A responding peer must either
+     * have the incarnation that this log records for it, or accept this node's incarnation. The disk must also hold
+     * everything that this node has acknowledged to that peer.
      *
-     * @throws IOException if all who answer are of another cluster, or one remembers more than the disk holds; says what to do
+     * <p>The cluster ID is not enough, because clusters that were created with the same addresses have the same ID. A
+     * node from an earlier cluster would bring votes and entries that the current cluster never saw.
+     *
+     * @throws IOException if all responding peers belong to another cluster, or if a peer has recorded an
+     *     acknowledgement that this disk lacks
      */
     void requireLiving(RaftNode node, AddressBook found) throws IOException {
         Identity self = node.identity();
@@ -139,7 +156,8 @@ final class NodeDisk implements Closeable {
             }
             Roster answer = memory.roster();
             Contact known = answer.membership().addresses().get(self.nodeId());
-            boolean isKnown = member.getValue().incarnation() != 0; // else it joined after what this disk knows
+            // An unknown incarnation means that the member joined after the end of this log.
+            boolean isKnown = member.getValue().incarnation() != 0;
             boolean isSame = answer.from().incarnation() == member.getValue().incarnation();
             if (isSame || known == null || known.incarnation() == self.incarnation()) {
                 requireKept(node, member.getKey(), memory.promised());
@@ -172,7 +190,7 @@ final class NodeDisk implements Closeable {
         }
     }
 
-    /** What an operator may have meant otherwise, a line each. */
+    /** Returns one warning for each mismatch between the configured addresses and those in the log. */
     List<String> unexpected(AddressBook found) {
         List<String> lines = new ArrayList<>();
         List<Address> known = Discovery.addresses(found);

@@ -2,15 +2,18 @@ package dev.ariadne.kvstore.host;
 
 import dev.ariadne.raft.host.FailureListener;
 
-/** Learns what becomes of a {@link KvNode}. Called on any thread. */
+/**
+ * Receives the events of a {@link KvNode} that need an operator's attention. The methods may be called on any thread.
+ */
 public interface NodeListener extends FailureListener {
     /**
-     * This node and another refuse each other, or something else that an operator should look at; once for each reason.
+     * Reports that this node and a peer have rejected each other, or another problem that an operator should
+     * investigate. Each distinct problem is reported once.
      *
-     * @param line one line that says why
+     * @param line a one-line description of the problem
      */
     void refused(String line);
 
-    /** The node is no member any more. It is still to be closed, and its process should end. */
+    /** Reports that the node was removed from the cluster. The caller should close the node and exit the process. */
     void removed();
 }

@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The few lines that an operator wants to find in the log of a node. */
+/** Writes a node's operational log: the few events that matter to an operator. */
 final class NodeLog implements Outages.Listener {
     private static final Logger LOG = LoggerFactory.getLogger("ariadne");
 
     private static final long SLOW_SYNC_NANOS = 500_000_000;
 
-    /** Between two lines about slow syncs. */
+    /** The minimum interval between two warnings about slow syncs. */
     private static final long SLOW_SYNC_PAUSE_NANOS = 10_000_000_000L;
 
     private final long node;
@@ -27,10 +27,10 @@ final class NodeLog implements Outages.Listener {
     private boolean diskFull;
     private Configuration members = Configuration.EMPTY;
 
-    /** What comes before is found in the log of old, and no news. */
+    /** False during recovery. Membership changes that are replayed from the Raft log are not logged again. */
     private volatile boolean started;
 
-    /** When a slow sync was last told; only of the thread that syncs. */
+    /** The time of the last warning about a slow sync. Used only on the syncing thread. */
     private long slowSyncTold = System.nanoTime() - SLOW_SYNC_PAUSE_NANOS;
 
     NodeLog(long node) {
@@ -55,7 +55,7 @@ final class NodeLog implements Outages.Listener {
         info().addKeyValue("done", done).log("leadership transfer finished");
     }
 
-    /** On one thread. */
+    /** Logs a Raft event if it is relevant to operators. Calls must not be concurrent. */
     void happened(RaftEvent event) {
         if (event instanceof RaftEvent.RoleChanged changed && changed.role() == Role.PRE_CANDIDATE) {
             loseLeader(changed.term());
@@ -140,7 +140,7 @@ final class NodeLog implements Outages.Listener {
         }
     }
 
-    /** Something that an operator should look at. */
+    /** Logs a problem that an operator should investigate. */
     void refused(String line) {
         warn().log(line);
     }

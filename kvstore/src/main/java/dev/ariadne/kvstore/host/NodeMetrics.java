@@ -22,13 +22,13 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells Prometheus. What happens is counted as it happens, on any thread; where the node stands is looked at when somebody
- * asks, see {@link NodeSample}.
+ * A node's Prometheus metrics. Counters and histograms are updated on any thread when an event occurs. Gauges are read
+ * from a {@link NodeSample} at each scrape.
  */
 final class NodeMetrics {
     static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
-    /** From what a good disk takes to what nobody should have to wait. */
+    /** The histogram buckets, from the sync time of a fast disk up to an unacceptable latency. */
     private static final double[] SECONDS = {
         0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10
     };
@@ -43,7 +43,7 @@ final class NodeMetrics {
     private final Counter campaigns;
     private final Counter snapshots;
 
-    /** Where the node stood when somebody last asked; null before, and when it did not answer. */
+    /** The sample of the latest scrape. Null before the first scrape, or if the node did not respond. */
     private volatile @Nullable NodeSample sample;
 
     NodeMetrics() {
@@ -238,9 +238,9 @@ final class NodeMetrics {
     }
 
     /**
-     * All of it, in the text format.
+     * Renders all metrics in the Prometheus text format.
      *
-     * @param now null if the node does not answer
+     * @param now the node's current state, or null if the node did not respond
      */
     Bytes text(@Nullable NodeSample now) {
         sample = now;

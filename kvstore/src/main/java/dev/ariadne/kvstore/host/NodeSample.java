@@ -5,17 +5,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node does, at one moment.
+ * The state of a node at one moment, for metrics and health checks.
  *
- * @param failure why it serves nobody any more; null while it does
- * @param snapshotIndex the last entry of its newest snapshot
- * @param dropped messages between nodes that were dropped so far, by kind
- * @param keys in the store
- * @param sessions that are remembered
- * @param updates that wait for their entry
- * @param reads that wait for the leader's word
- * @param watches that wait for a change
- * @param inputs that wait for the loop
+ * @param failure the reason why the node has stopped serving, or null while it is running
+ * @param snapshotIndex the last index in the node's newest snapshot
+ * @param dropped the number of dropped messages between nodes, by kind
+ * @param keys the number of keys in the store
+ * @param sessions the number of open sessions
+ * @param updates the number of updates whose entries have not been applied yet
+ * @param reads the number of reads that are waiting for the leader's confirmation
+ * @param watches the number of watches that are waiting for a change
+ * @param inputs the number of inputs queued for the node loop
  */
 record NodeSample(
         Status status,
@@ -29,7 +29,7 @@ record NodeSample(
         int reads,
         int watches,
         int inputs) {
-    /** Entries that are known to be committed and not applied yet. */
+    /** Returns the number of entries that are known to be committed but are not applied yet. */
     long behind() {
         return status.hardState().commit() - status.applied();
     }

@@ -12,13 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a node says of itself to those who ask. For its loop alone. */
+/** Builds status reports from a node's state. Only the node loop may use this class. */
 final class NodeView {
     private final KvServer server;
     private final TcpTransport transport;
     private final NodeLoop loop;
 
-    /** Messages so far that were dropped because who sent them was not believed. */
+    /** The number of messages dropped because the sender was not a recognized member. */
     private long strangersMessages;
 
     NodeView(KvServer server, TcpTransport transport, NodeLoop loop) {
@@ -36,7 +36,7 @@ final class NodeView {
         return server.node().leader();
     }
 
-    /** Who takes part, as of the last applied entry; null while nobody does. */
+    /** Returns the membership at the last applied entry, or null if there are no members yet. */
     @Nullable
     Snapshot membership() {
         RaftNode node = server.node();
@@ -46,7 +46,7 @@ final class NodeView {
                 : new Snapshot(applied, node.configuration(), node.addresses());
     }
 
-    /** Who takes part, and who leads them; null while nobody does. */
+    /** Returns the members and the leader, or null if there are no members yet. */
     @Nullable
     Membership members() {
         RaftNode node = server.node();
@@ -72,7 +72,7 @@ final class NodeView {
                 loop.queued());
     }
 
-    /** Messages between nodes that were dropped so far, by kind. */
+    /** Returns the number of dropped messages between nodes, by kind. */
     private Map<String, Long> dropped() {
         RaftNode node = server.node();
         Map<String, Long> dropped = new LinkedHashMap<>();

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What programs that look after nodes ask.
+ * Serves the routes for monitoring and orchestration.
  *
  * <pre>
- * GET /health    200 if the node lives: it answers, and neither its disk nor its machine has failed; otherwise 503
- * GET /ready     200 if it can serve: it knows a leader, trusts its certificate, and has applied nearly all it knows to be
- *                committed; otherwise 503
- * GET /metrics   for Prometheus
+ * GET /health    200 if the node responds and neither its disk nor its state machine has failed; otherwise 503
+ * GET /ready     200 if the node knows a leader, trusts the leader's certificate, and has applied nearly all
+ *                entries known to be committed; otherwise 503
+ * GET /metrics   Prometheus metrics
  * </pre>
  */
 final class OperationsApi {
@@ -19,7 +19,7 @@ final class OperationsApi {
     static final String READY = "/ready";
     static final String METRICS = "/metrics";
 
-    /** Committed entries that may still have to be applied. */
+    /** The maximum number of committed but unapplied entries on a ready node. */
     private static final long BEHIND_MAX = 1_000;
 
     private final HttpApi.Backend backend;
@@ -43,7 +43,7 @@ final class OperationsApi {
         return switch (path) {
             case HEALTH -> sampled.thenApply(OperationsApi::health);
             case READY -> sampled.thenCompose(this::ready);
-            // the loop, which gives the sample, has other things to do than to write pages
+            // Render the metrics on another thread, so that the node loop is not delayed.
             default ->
                 sampled.thenApplyAsync(
                         sample -> HttpAnswer.text(NodeMetrics.CONTENT_TYPE, metrics.text(sample.orElse(null))));

@@ -14,22 +14,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the log of members that do not answer their leader, and of a node that has no leader: when that has lasted for two election
- * timeouts, and when it is over. For the loop of a node alone.
+ * Detects outages for the operational log. It reports a member that has not responded to this leader for two election
+ * timeouts, and reports again when the member recovers. It also reports when this node has had no leader for four
+ * election timeouts. Only the node loop may use this class.
  */
 final class Outages {
-    /** Is told. */
+    /** Receives the reports. */
     interface Listener {
-        /** @param trouble why it cannot be reached, which names it; null if it can */
+        /** @param trouble why the member is unreachable, including its ID and address; null if it is connected */
         void doesNotAnswer(NodeId member, @Nullable String trouble);
 
         void answersAgain(NodeId member, long seconds);
 
-        /** @param reasons why voters cannot be reached */
+        /** @param reasons one explanation for each unreachable voter */
         void hasNoLeader(long seconds, List<String> reasons);
     }
 
-    /** Between two lines that there is no leader. */
+    /** The interval between repeated reports that there is no leader. */
     private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Listener log;
@@ -37,21 +38,23 @@ final class Outages {
     private final long pauseNanos;
     private final long patienceNanos;
 
-    /** When it last looked. */
+    /** The time of the last check. */
     private long looked;
 
-    /** Since when each member has not answered this node, which leads. */
+    /** On a leader, the time since which each silent member has not responded. */
     private final Map<NodeId, Long> silentSince = new TreeMap<>();
 
-    /** Members of which the log says that they do not answer. */
+    /** The members that have been reported as not responding. */
     private final List<NodeId> told = new ArrayList<>();
 
-    /** Since when there is no leader; negative while there is one. */
+    /** The time since which there has been no leader, or a negative value while there is one. */
     private long leaderlessSince = -1;
 
     private long leaderlessTold = -1;
 
-    /** @param troubles why a member cannot be reached; null if it can, or nobody has tried */
+    /**
+     * @param troubles returns why a member is unreachable, or null if it is connected or no connection was attempted
+     */
     Outages(Listener log, RaftNodeConfig raft, Function<NodeId, @Nullable String> troubles) {
         this.log = log;
         this.troubles = troubles;
@@ -59,13 +62,13 @@ final class Outages {
         patienceNanos = 2L * raft.electionTicks() * raft.tickNanos();
     }
 
-    /** Whether it is time for another {@link #look}. */
+    /** Returns whether it is time to call {@link #look} again. */
     boolean isDue(long now) {
         return now - looked >= pauseNanos;
     }
 
     void look(long now, Status status) {
-        if (now - looked > patienceNanos) { // this node was paused, and knows nothing of the meantime
+        if (now - looked > patienceNanos) { // this node was paused, so its observations are out of date
             silentSince.clear();
             leaderlessSince = -1;
         }
@@ -112,7 +115,7 @@ final class Outages {
         }
         boolean isNews = leaderlessTold < 0 || now - leaderlessTold >= REMINDER_NANOS;
         if (now - leaderlessSince >= 2 * patienceNanos
-                && isNews) { // longer than most elections, and than one node starts after another
+                && isNews) { // longer than most elections and than a staggered cluster start
             leaderlessTold = now;
             List<String> reasons = new ArrayList<>();
             for (NodeId voter : status.configuration().quorum().voters()) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How operations ended, in the words of HTTP. */
+/** Converts the outcome of an operation to an HTTP response. */
 final class OutcomeAnswers {
     private static final String REVISION = "Revision";
 

@@ -16,26 +16,38 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends entries at once to the fastest followers that make a quorum with the leader, and to the other voters at intervals, joined into one
- * message. No commit waits for those, and they are spared most of their messages and syncs. One that acknowledges an entry first all the
- * same is among the fastest from then on, so a follower that stalls holds commits up for one interval at most.
+ * Sends entries immediately to the fastest followers that form a quorum with the leader. The other voters get their
+ * entries at intervals, merged into one message. Commits do not wait for those voters, so pacing saves most of their
+ * messages and syncs.
  *
- * <p>To Raft this is a network that delays messages. For the node's loop alone.
+ * <p>If a paced follower acknowledges an entry first, it becomes one of the fastest. A stalled follower therefore
+ * delays commits by at most one interval.
+ *
+ * <p>For Raft, this class is just a network that delays messages. Only the node loop may use it.
  */
 final class PacingOutbox implements Outbox {
-    /** Between two messages with entries to a follower that is not needed. Entries that come further apart never wait. */
+    /**
+     * The minimum interval between messages with entries to a paced follower. Entries that are further apart are never
+     * delayed.
+     */
     static final long INTERVAL_NANOS = 4_000_000;
 
-    /** Of the entries in a joined message: so many are worth a sync, and a follower that catches up is not slowed down. */
+    /**
+     * The size at which merged entries are sent early. This much data justifies a sync, and a follower that is catching
+     * up is not slowed down.
+     */
     static final long BYTES_MAX = 64 << 10;
 
     private final Outbox out;
     private final LongSupplier clock;
 
-    /** The other voters: who has acknowledged most comes first, and of equals who did so earlier. Empty while nothing is paced. */
+    /**
+     * The other voters, ordered by acknowledged index and then by the time of the acknowledgement. Empty while pacing
+     * is off.
+     */
     private final List<Follower> followers = new ArrayList<>();
 
-    /** Those that {@link #followers} are of. */
+    /** The term for which {@link #followers} was built. The next field is the corresponding configuration. */
     private long term;
 
     private Configuration configuration = Configuration.EMPTY;
@@ -45,7 +57,7 @@ final class PacingOutbox implements Outbox {
         this.clock = clock;
     }
 
-    /** Begins anew if term or membership have changed. Nothing is paced while there are two sets of voters. */
+    /** Resets the pacing if the term or the membership has changed. Pacing is off in a joint configuration. */
     void follow(NodeId self, long newTerm, Configuration members) {
         if (newTerm == term && members.equals(configuration)) {
             return;
@@ -62,17 +74,17 @@ final class PacingOutbox implements Outbox {
     @Override
     public void send(Message message) {
         Follower to = find(message.to());
-        if (to == null || message instanceof Heartbeat) { // which speaks only of entries that were acknowledged
+        if (to == null || message instanceof Heartbeat) { // a heartbeat refers only to acknowledged entries
             out.send(message);
         } else if (message instanceof AppendEntries append && append.term() == term) {
             to.add(append);
         } else {
-            to.release(); // a read there may be about to wait for them
+            to.release(); // a read on that follower may be about to wait for the delayed entries
             out.send(message);
         }
     }
 
-    /** Takes note of a message that has arrived. */
+    /** Updates the ranking of the followers from an incoming message. */
     void heard(Message message) {
         if (message instanceof AppendEntriesResponse answer && answer.accepted() && answer.term() == term) {
             Follower from = find(answer.from());
@@ -83,12 +95,15 @@ final class PacingOutbox implements Outbox {
         }
     }
 
-    /** Sends what may wait no longer. At the end of a turn. */
+    /** Sends the entries that are due. Call this at the end of each loop iteration. */
     void flush() {
         followers.forEach(Follower::releaseIfDue);
     }
 
-    /** When {@link #flush} has something to do; {@code Long.MAX_VALUE} for never. */
+    /**
+     * Returns the time at which {@link #flush} must next be called, or {@code Long.MAX_VALUE} if no entries are
+     * delayed.
+     */
     long nextWake() {
         long next = Long.MAX_VALUE;
         for (Follower follower : followers) {
@@ -111,16 +126,19 @@ final class PacingOutbox implements Outbox {
     private final class Follower {
         private final NodeId id;
 
-        /** The last entry that it has acknowledged. */
+        /** The highest index that the follower has acknowledged. */
         private long match;
 
-        /** From when on it gets entries again, even if it is not needed. */
+        /** The time from which the follower gets entries again, even if the quorum does not need it. */
         private long due = Long.MIN_VALUE;
 
-        /** Of the messages that wait. Invariant: null exactly if there are no {@link #entries}. */
+        /** The first delayed message. Invariant: null if and only if {@link #entries} is empty. */
         private @Nullable AppendEntries first;
 
-        /** Of all of them, like the next two. Invariant: consecutive. */
+        /**
+         * The entries of all delayed messages. Invariant: they are consecutive. The next two fields are their total
+         * size and the latest commit index.
+         */
         private final List<Entry> entries = new ArrayList<>();
 
         private long bytes;

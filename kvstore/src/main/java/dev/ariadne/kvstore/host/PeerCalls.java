@@ -44,19 +44,19 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls other nodes through {@code POST /v1/rpc}, on the event loops that serve this node's clients. What is passed on to the leader
- * so costs a tenth of what it does with the JDK's client, which switches between threads.
+ * Forwards requests to other nodes as {@code POST /v1/rpc}, on the event loops that serve this node's clients. This
+ * costs a tenth as much as the JDK's HTTP client, which switches between threads.
  *
- * <p>A call has a connection for itself while it is under way; those that are idle are used again, the last one first. Nothing is
- * sent twice: when a connection ends without an answer, nobody knows whether the request arrived.
+ * <p>Each call in flight has its own connection. Idle connections are reused, most recent first. A request is never
+ * sent twice, because it may have arrived even if the connection closed without a response.
  */
 final class PeerCalls implements AsyncCalls {
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
-    /** Before the other side takes it for abandoned. */
+    /** How long an idle connection is reused. This is shorter than the server's default idle timeout. */
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    /** A page of the longest keys, and more. */
+    /** More than enough for a page with the longest keys. */
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
     private static final long COMPLAINT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -68,24 +68,24 @@ final class PeerCalls implements AsyncCalls {
     private final Access access;
     private final Consumer<String> complaints;
 
-    /** When a complaint about an address was last made. */
+    /** The time of the last warning about each address. */
     private final Map<Address, Long> complainedAt = new ConcurrentHashMap<>();
 
     private final Bootstrap bootstrap;
     private final Map<Address, ConcurrentLinkedDeque<Conversation>> idle = new ConcurrentHashMap<>();
 
-    /** Servers with which a secure connection was made, and none has ended since. */
+    /** The servers with a successful TLS handshake and no closed connection since. */
     private final Set<Address> trusted = ConcurrentHashMap.newKeySet();
 
-    /** Connections under way that are made to see whether they can be. */
+    /** The connection attempts in progress whose purpose is to test the TLS handshake. */
     private final Map<Address, CompletableFuture<Optional<String>>> trials = new ConcurrentHashMap<>();
 
     /**
-     * Calls servers.
+     * Creates a transport on the given event loops.
      *
-     * @param addresses where servers are now; null for one that is not known
-     * @param access what they ask for
-     * @param complaints hears in a line of servers that are there and cannot be talked to, now and then
+     * @param addresses returns a server's current client address, or null if it is unknown
+     * @param access the credentials and TLS settings that the servers require
+     * @param complaints receives rate-limited, one-line warnings about failed TLS handshakes
      */
     PeerCalls(
             EventLoopGroup loops,
@@ -129,7 +129,10 @@ final class PeerCalls implements AsyncCalls {
         return call.reply;
     }
 
-    /** Why there is no secure connection to a server, in one line; nothing if there is one, needs to be none, or the server is not there. */
+    /**
+     * Tests the TLS handshake with a server, and yields a one-line reason if it fails. The result is empty if the
+     * handshake succeeds, TLS is disabled, or the server is unreachable.
+     */
     CompletableFuture<Optional<String>> distrust(NodeId server) {
         Address address = addresses.apply(server);
         if (access.tls() == null || address == null || trusted.contains(address)) {
@@ -169,10 +172,10 @@ final class PeerCalls implements AsyncCalls {
     }
 
     /**
-     * Makes a connection.
+     * Opens a connection.
      *
-     * @param open gets it, on its event loop
-     * @param failed is told if there is none, and why if the server is there and cannot be trusted
+     * @param open receives the connection, on its event loop
+     * @param failed called if no connection could be opened, with the reason if the TLS handshake failed
      */
     private void connect(Address address, Consumer<Channel> open, Consumer<Optional<String>> failed) {
         bootstrap
@@ -210,7 +213,7 @@ final class PeerCalls implements AsyncCalls {
         return new SslHandler(engine);
     }
 
-    /** Who is not believed is told nothing. */
+    /** Waits for the TLS handshake, so that no request is sent to an untrusted server. */
     private void whenSecure(
             Channel channel, Address address, Consumer<Channel> open, Consumer<Optional<String>> failed) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -230,7 +233,7 @@ final class PeerCalls implements AsyncCalls {
         });
     }
 
-    /** A channel that was closed meanwhile has nothing in its pipeline any more. */
+    /** Starts the call. If the channel has closed in the meantime, its pipeline is empty and the call is refused. */
     private static void begin(Channel channel, Call call) {
         Conversation conversation = channel.pipeline().get(Conversation.class);
         if (conversation == null) {
@@ -259,12 +262,12 @@ final class PeerCalls implements AsyncCalls {
                 + ". That node's --tls-cert must contain this address and be signed by --tls-ca";
     }
 
-    /** A connection, and the call that is under way on it; all of it on its event loop. */
+    /** One connection and its call in flight. Calls are processed only on the connection's event loop. */
     private final class Conversation extends SimpleChannelInboundHandler<FullHttpResponse> {
         private final Channel channel;
         private final Address address;
 
-        /** Null while it is idle. */
+        /** Null while the connection is idle. */
         private @Nullable Call call;
 
         private @Nullable Future<?> alarm;
@@ -306,7 +309,7 @@ final class PeerCalls implements AsyncCalls {
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
             Call answered = end();
             if (answered == null) {
-                giveUp(); // an answer to nothing
+                giveUp(); // the server sent a response without a request
                 return;
             }
             if (HttpUtil.isKeepAlive(response)) {
@@ -317,7 +320,7 @@ final class PeerCalls implements AsyncCalls {
             }
             int status = response.status().code();
             if (status == UNAUTHORIZED || status == FORBIDDEN) {
-                answered.neverSent(); // who is not let in has done nothing
+                answered.neverSent(); // the server did not execute the request
             } else if (status == 200) {
                 decode(answered, ByteBufUtil.getBytes(response.content()));
             } else {

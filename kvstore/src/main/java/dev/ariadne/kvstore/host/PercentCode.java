@@ -6,13 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ariadne.raft.log.Bytes;
 import java.io.ByteArrayOutputStream;
 
-/** Percent-encoding of RFC 3986, §2.1: any bytes as text. A plus is a plus; {@link Query} knows better. */
+/**
+ * Percent-encodes arbitrary bytes (RFC 3986, §2.1). A plus sign is literal here; {@link Query} decodes it as a space.
+ */
 final class PercentCode {
     private static final String UNRESERVED = "-._~";
 
     private PercentCode() {}
 
-    /** Everything but what RFC 3986, §2.3, calls unreserved as a percent sign and two digits. */
+    /** Encodes every byte except the unreserved characters of RFC 3986, §2.3. */
     static String encode(Bytes bytes) {
         StringBuilder out = new StringBuilder();
         for (byte b : bytes.toByteArray()) {

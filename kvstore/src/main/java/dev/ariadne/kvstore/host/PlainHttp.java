@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Stands before TLS, and has clients told that come without it. Their first byte is the first letter of a method, and no record of TLS
- * begins with one (RFC 8446, §5.1).
+ * Detects plain HTTP on an HTTPS port, and makes the connection respond with an explanatory error. This handler
+ * precedes the TLS handler. An HTTP request starts with a letter, and a TLS record never does (RFC 8446, §5.1).
  */
 @Sharable
 final class PlainHttp extends ChannelInboundHandlerAdapter {
@@ -23,10 +23,10 @@ final class PlainHttp extends ChannelInboundHandlerAdapter {
 
     private final Consumer<String> complaints;
 
-    /** When one was last made. */
+    /** The time of the last warning. */
     private final AtomicLong complainedAt = new AtomicLong(System.nanoTime() - COMPLAINT_PAUSE_NANOS);
 
-    /** @param complaints hears of such clients in a line, now and then */
+    /** @param complaints receives rate-limited, one-line warnings about such clients */
     PlainHttp(Consumer<String> complaints) {
         this.complaints = complaints;
     }

@@ -7,7 +7,10 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.IoRegistration;
 
-/** Lets an event loop wait for its sockets and tasks by {@link Polling}. Whoever gives it a task meanwhile needs no system call. */
+/**
+ * Makes a Netty event loop wait for I/O and tasks with {@link Polling}. While the loop polls, another thread can submit
+ * a task without a system call to wake it.
+ */
 final class PollingHandler implements IoHandler {
     private static final IoHandlerContext AT_ONCE = new IoHandlerContext() {
         @Override
@@ -29,10 +32,13 @@ final class PollingHandler implements IoHandler {
     private final IoHandler sockets;
     private final Polling polling;
 
-    /** From before {@link #sockets} looks for tasks a last time: one that comes earlier is seen, and one that comes later wakes. */
+    /**
+     * Set before {@link #sockets} checks for tasks for the last time. An earlier task is seen by that check, and a
+     * later task wakes the loop, so no task is missed.
+     */
     private volatile boolean isAsleep;
 
-    /** Events in the present run. */
+    /** The number of I/O events handled in the current run. */
     private int handled;
 
     PollingHandler(IoHandler sockets, Polling polling) {
@@ -40,7 +46,7 @@ final class PollingHandler implements IoHandler {
         this.polling = polling;
     }
 
-    /** @param pollNanos zero to leave them as they are */
+    /** @param pollNanos zero to return the factory unchanged */
     static IoHandlerFactory around(IoHandlerFactory handlers, long pollNanos) {
         return pollNanos == 0
                 ? handlers

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a request, each at most once, and none that means nothing there. */
+/** The query parameters of a request. Unknown and repeated parameters are rejected. */
 final class Query {
-    /** Still percent-encoded; empty where there is no value. */
+    /** The values, still percent-encoded. A parameter without a value maps to the empty string. */
     private final Map<String, String> values = new TreeMap<>();
 
     /**
-     * Reads {@code ?name=value&name}.
+     * Parses {@code ?name=value&name}.
      *
-     * @param query with its question mark, or empty
-     * @param names what may be there
-     * @throws IllegalArgumentException if anything else is
+     * @param query the query string including its question mark, or an empty string
+     * @param names the permitted parameters
+     * @throws IllegalArgumentException if a parameter is unknown or repeated
      */
     Query(String query, String... names) {
         List<String> known = Arrays.asList(names);
@@ -43,14 +43,17 @@ final class Query {
         return values.containsKey(name);
     }
 
-    /** The bytes of a parameter; null if it is not there. Forms, and most clients, write a blank as a plus. */
+    /**
+     * Returns the decoded value, or null if the parameter is absent. A plus sign is a space, as in HTML forms and most
+     * clients.
+     */
     @Nullable
     Bytes bytes(String name) {
         String value = values.get(name);
         return value == null ? null : PercentCode.decode(value.replace('+', ' '));
     }
 
-    /** A whole number. */
+    /** Returns the parameter as an integer from {@code min} to {@code max}, or {@code otherwise} if it is absent. */
     long number(String name, long otherwise, long min, long max) {
         String value = values.get(name);
         if (value == null) {
@@ -67,7 +70,7 @@ final class Query {
         return Long.parseLong(value);
     }
 
-    /** One of some words; the first if the parameter is not there. */
+    /** Returns the parameter, which must be one of the given words. The first word is the default. */
     String word(String name, String... words) {
         String value = values.getOrDefault(name, words[0]);
         checkArgument(

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the loop of a node what only the loop may look at. */
+/** Runs queries on the node loop, for state that no other thread may access. */
 final class Questions {
     private static final long NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
@@ -20,7 +20,7 @@ final class Questions {
         this.loop = loop;
     }
 
-    /** Asks; nothing if the loop does not answer, or that is its answer. */
+    /** Submits a query. The result is empty if the query returns null or the loop does not run it in time. */
     <T> CompletableFuture<Optional<T>> ask(LongFunction<@Nullable T> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         boolean taken = loop.offer(now -> answer.complete(Optional.ofNullable(question.apply(now))));
@@ -29,13 +29,19 @@ final class Questions {
                 : CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /** Asks and waits; not for those on whom others wait. */
+    /**
+     * Submits a query and blocks for the result. Do not call this on a thread that must not block, such as an event
+     * loop.
+     */
     <T> @Nullable T await(LongFunction<@Nullable T> question) {
         Optional<T> answer = await(ask(question));
         return answer == null ? null : answer.orElse(null);
     }
 
-    /** Waits for what never completes with an exception, for about as long as the loop may take; null if that was too short. */
+    /**
+     * Waits for a future that never completes exceptionally. Returns null if it does not complete within twice the
+     * query timeout.
+     */
     static <T> @Nullable T await(CompletableFuture<T> future) {
         try {
             return future.get(2 * NANOS_MAX, TimeUnit.NANOSECONDS);

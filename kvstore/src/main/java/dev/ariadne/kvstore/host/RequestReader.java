@@ -28,49 +28,50 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes requests of the pieces in which they come over one connection, and objects to what is malformed, too long or not allowed: as soon
- * as that can be known, so that nothing is kept of it. After an objection it must not be used any more.
+ * Assembles complete requests from the decoded pieces of one connection. It rejects a malformed, oversized or
+ * unauthorized request as early as possible, so that its body is not buffered. After a rejection, the reader must not
+ * be given more input.
  */
 final class RequestReader {
     /**
-     * A request that has arrived as a whole.
+     * A completely received request.
      *
-     * @param takesChunks whether its client knows them; one that does not is not kept alive
+     * @param takesChunks whether the client supports chunked responses. If not, its connection is not kept alive.
      */
     record Request(String method, String target, Bytes body, Right right, boolean keepAlive, boolean takesChunks) {}
 
-    /** What a piece leads to: a request, or an objection as the client is told it, or neither yet. */
+    /** The result of reading one piece: a complete request, an error response, or neither if more input is needed. */
     record Step(@Nullable Request request, @Nullable HttpAnswer objection) {
         static final Step FURTHER = new Step(null, null);
     }
 
-    /** What stands before the path in an absolute target. */
+    /** Matches the scheme and authority of an absolute-form request target. */
     private static final Pattern ABSOLUTE = Pattern.compile("^[hH][tT][tT][pP][sS]?://[^/?#]+");
 
     private final AccessControl access;
     private final HttpLimits limits;
 
-    /** In bodies of requests without an answer, on all connections. */
+    /** The total size of the bodies of pending requests on all connections. */
     private final AtomicLong allBodyBytes;
 
     /** Null without TLS. */
     private final @Nullable SslHandler tls;
 
-    /** Of the client's certificate; null before the first request. */
+    /** The names in the client's certificate; null before the first request. */
     private @Nullable Collection<String> names;
 
-    /** The head of the request that is being read; null between requests. */
+    /** The request line and headers of the request that is being read; null between requests. */
     private @Nullable HttpRequest head;
 
-    /** That of {@link #head}, from its path on. */
+    /** The path and query of {@link #head}. */
     private String target = "";
 
-    /** What who sent {@link #head} may do. */
+    /** The right of the client that sent {@link #head}. */
     private Right right = Right.NOTHING;
 
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
-    /** Of this connection among {@link #allBodyBytes}. */
+    /** This connection's share of {@link #allBodyBytes}. */
     private long bodyBytes;
 
     RequestReader(AccessControl access, HttpLimits limits, AtomicLong allBodyBytes, @Nullable SslHandler tls) {
@@ -80,7 +81,7 @@ final class RequestReader {
         this.tls = tls;
     }
 
-    /** Takes the head of a request. */
+    /** Handles the request line and headers of a new request. */
     Step begin(HttpRequest begun) {
         HttpAnswer objection = objection(begun);
         if (objection != null) {
@@ -99,7 +100,7 @@ final class RequestReader {
         return HttpApi.inFormOf(withoutAuthority(sentTarget), error);
     }
 
-    /** Takes a piece of the body of the request that was begun. */
+    /** Handles a piece of the current request's body. */
     Step add(HttpContent content) {
         HttpRequest begun = head;
         if (begun == null) {
@@ -123,12 +124,12 @@ final class RequestReader {
         return Step.FURTHER;
     }
 
-    /** A request has its answer. */
+    /** Stops counting the body of a request that has been served. */
     void release(Request answered) {
         release(answered.body.length());
     }
 
-    /** The connection is over. */
+    /** Stops counting all bodies of this connection, which has closed. */
     void close() {
         release(bodyBytes);
     }
@@ -154,7 +155,7 @@ final class RequestReader {
         if (hosts > 1 || (hosts == 0 && !isOld)) {
             return HttpAnswer.line(400, "a request must have exactly one Host header, not " + hosts); // RFC 9112, §3.2
         } else if (isOld && begun.headers().contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-            return HttpAnswer.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // nobody knows where it ends: §6.1
+            return HttpAnswer.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // RFC 9112, §6.1
         }
         HttpAnswer denial = denial(begun);
         if (denial != null) {
@@ -167,14 +168,20 @@ final class RequestReader {
         return null;
     }
 
-    /** What is told to who may not ask this, before anything of its body is kept. */
+    /**
+     * Returns the error response for an unauthorized request, or null if it is permitted. This runs before any of the
+     * body is buffered.
+     */
     private @Nullable HttpAnswer denial(HttpRequest begun) {
         String authorization = begun.headers().get(HttpHeaderNames.AUTHORIZATION);
         right = access.right(authorization, names());
         return access.objection(begun.method().name(), target, authorization, right);
     }
 
-    /** What the client's certificate names, if it has shown one; for who comes over a connection that does not change. */
+    /**
+     * Returns the names in the client's certificate, if it presented one. They are cached for the lifetime of the
+     * connection.
+     */
     private Collection<String> names() {
         Collection<String> known = names;
         if (known == null) {
@@ -237,14 +244,17 @@ final class RequestReader {
                 new Request(begun.method().name(), target, Bytes.wrap(whole), right, keepAlive, !isOld(begun)), null);
     }
 
-    /** Of HTTP/1.0 the default is known here and nothing more: one request on a connection. */
+    /**
+     * Returns whether the request is HTTP/1.0. For that version, the server supports only one request per connection.
+     */
     private static boolean isOld(HttpRequest begun) {
         return !begun.protocolVersion().equals(HttpVersion.HTTP_1_1);
     }
 
     /**
-     * The target from its path on, as it was sent; null if it cannot be one. Who takes this node for a proxy names it as well (RFC 9112,
-     * §3.2.2). The codec makes a character of every byte.
+     * Returns the path and query as they were sent, or null if the target is invalid. A client that treats this node as
+     * a proxy also sends the scheme and host (RFC 9112, §3.2.2), which are removed. Netty decodes each byte as one
+     * character, so the target is decoded again as UTF-8.
      */
     private static @Nullable String target(String sent) {
         String uri = withoutAuthority(sent);

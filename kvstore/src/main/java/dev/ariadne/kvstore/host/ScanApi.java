@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Ranges and watches. In JSON a key is percent-encoded, as it is in a path, and a value is in Base64. */
+/**
+ * Serves range reads and watches. In the JSON responses, keys are percent-encoded as in a path, and values are
+ * Base64-encoded.
+ */
 final class ScanApi {
     private static final int LIMIT = 100;
     private static final long WAIT_SECONDS = 30;
@@ -46,7 +49,7 @@ final class ScanApi {
                         page.more() ? PercentCode.encode(page.pairs().get(last).key()) : null));
     }
 
-    /** @param gone ends when nobody waits for the answer any more */
+    /** @param gone completes when the client disconnects */
     CompletableFuture<HttpAnswer> watch(String parameters, CompletableFuture<Void> gone) {
         Query query = new Query(parameters, "prefix", "after", "limit", "wait");
         long seconds = query.number("wait", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
@@ -69,7 +72,7 @@ final class ScanApi {
         return OutcomeAnswers.of(watch, outcome);
     }
 
-    /** Reads as consistently as the query asks. */
+    /** Executes a read with the consistency level that the query specifies. */
     static CompletableFuture<Outcome> read(HttpApi.Backend backend, Query query, Read read) {
         return switch (query.word("consistency", "linearizable", "lease", "stale")) {
             case "stale" -> backend.readHere(new Stale(read));

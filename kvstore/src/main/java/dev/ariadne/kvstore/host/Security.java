@@ -14,24 +14,29 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** How a node is protected from whoever can reach it: what it asks of other nodes and of clients, and what it shows them. */
+/**
+ * A node's TLS and authentication settings: the credentials that it presents, and those that it requires from peers and
+ * clients.
+ */
 public final class Security {
-    /** Nothing is asked of anybody; for loopback alone. */
+    /** No TLS and no authentication. With these settings, a node may only listen on loopback. */
     public static final Security NONE = of();
 
     /**
-     * Where that is said. All are PEM files but for the tokens; null for none.
+     * The files that contain the settings. All files except the token files are in PEM format. Any path may be null.
      *
-     * @param peerCert shown to other nodes, for the name {@code node-ID}
-     * @param peerKey its key
-     * @param peerCa who signs those of all nodes
-     * @param tlsCert shown to clients, for the host they know; and, with clientCa, to other nodes as a client
-     * @param tlsKey its key
-     * @param tlsCa who signs those of all nodes, as nodes ask each other; null for whom the Java runtime believes
-     * @param clientCa who signs those of clients, which then need no token
-     * @param tokens of clients
-     * @param adminTokens of administrators
-     * @param insecure whether to listen to more than this machine even without
+     * @param peerCert the certificate presented to other nodes; it must contain the name {@code node-ID}
+     * @param peerKey the private key of {@code peerCert}
+     * @param peerCa the CA that signs the peer certificates of all nodes
+     * @param tlsCert the certificate presented to clients; it must contain the host name that they use. If
+     *     {@code clientCa} is set, the node also presents it as a client certificate to other nodes.
+     * @param tlsKey the private key of {@code tlsCert}
+     * @param tlsCa the CA that signs the {@code tlsCert} of all nodes, used when forwarding requests; null for the JDK
+     *     trust store
+     * @param clientCa the CA that signs client certificates. A client with such a certificate needs no token.
+     * @param tokens the bearer tokens of clients
+     * @param adminTokens the bearer tokens of administrators
+     * @param insecure whether the node may listen on a non-loopback address without authentication
      */
     public record Files(
             @Nullable Path peerCert,
@@ -93,9 +98,9 @@ public final class Security {
     }
 
     /**
-     * Reads the files.
+     * Loads the settings from the files.
      *
-     * @throws IOException with one line, if a file is not what it should be
+     * @throws IOException with a one-line message if a file is unreadable or invalid
      */
     public static Security of(Files files) throws IOException {
         boolean isTls = files.tlsCert() != null;
@@ -113,9 +118,9 @@ public final class Security {
     }
 
     /**
-     * Refuses to listen to more than this machine unless who comes is asked who it is.
+     * Checks that each non-loopback address requires authentication, unless {@code insecure} is set.
      *
-     * @throws IOException with one line that says what is missing
+     * @throws IOException with a one-line message that names the missing options
      */
     void requireFor(Address others, Address clientsAddress) throws IOException {
         if (!files.insecure() && peers == null && !isLoopback(others)) {
@@ -133,18 +138,18 @@ public final class Security {
         return resolved != null && resolved.isLoopbackAddress();
     }
 
-    /** What nodes talk over. */
+    /** Returns the connection settings for Raft traffic between nodes. */
     Wire wire() {
         return peers == null ? Wire.PLAIN : Wire.tls(peers);
     }
 
-    /** What clients are served with; null for plain HTTP. */
+    /** Returns the TLS context for serving clients, or null for plain HTTP. */
     @Nullable
     SSLContext clients() {
         return clients;
     }
 
-    /** Whether clients are asked for certificates. They need not have one: a token will do. */
+    /** Returns whether the node requests client certificates. They are optional, because a token is also accepted. */
     boolean asksForCertificates() {
         return files.clientCa() != null;
     }
@@ -153,14 +158,17 @@ public final class Security {
         return new AccessControl(users, administrators, asksForCertificates(), isLoopback(clientsAddress));
     }
 
-    /** How to ask other nodes, which have the same protection. */
+    /** Returns the credentials for requests to other nodes, which are assumed to have the same settings. */
     Access access() {
         return access;
     }
 
     /**
-     * The same, knowing where they serve clients. A certificate that makes its holder a node among nodes needs no address then; one of
-     * another authority does, since that may sign for a {@code node-1} of any cluster.
+     * Like {@link #access()}, but also accepts a server certificate for {@code node-ID} that lacks the server's
+     * address. This applies only if the same CA signs the peer certificates. Another CA might sign a {@code node-1}
+     * certificate for any cluster.
+     *
+     * @param nodes returns a node's client address
      */
     Access accessTo(Function<NodeId, @Nullable Address> nodes) throws IOException {
         return files.haveOneAuthority()

@@ -12,12 +12,15 @@ import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 
 /**
- * What event loops serve sockets with.
+ * A Netty transport: its I/O handlers and the matching channel types.
  *
- * @param handlers for the loops, which serve no other kinds of sockets
+ * @param handlers the I/O handlers for the event loops, which support only these channel types
  */
 record Sockets(IoHandlerFactory handlers, Class<? extends ServerChannel> server, Class<? extends Channel> client) {
-    /** With io_uring one system call does what many connections wait for. Not all systems have it, and containers may forbid it. */
+    /**
+     * Prefers io_uring, which performs the I/O of many connections in one system call. Falls back to NIO, because some
+     * systems lack io_uring and containers may forbid it.
+     */
     static final Sockets BEST = IoUring.isAvailable()
             ? new Sockets(IoUringIoHandler.newFactory(), IoUringServerSocketChannel.class, IoUringSocketChannel.class)
             : new Sockets(NioIoHandler.newFactory(), NioServerSocketChannel.class, NioSocketChannel.class);

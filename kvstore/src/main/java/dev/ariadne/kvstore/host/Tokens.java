@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Secrets that a client may show, from a file with one in each line. All are good, so that a new one can be let in before the old one is
- * taken away; the first is the one to show to others.
+ * The accepted bearer tokens, read from a file with one token per line. All of them are valid, so a new token can be
+ * added before the old one is removed. The first token is the one to send to other nodes.
  */
 final class Tokens {
     static final Tokens NONE = new Tokens(List.of());
 
-    /** What RFC 6750 lets a bearer token be, and too long to be guessed. */
+    /** The bearer token syntax of RFC 6750, with a minimum length that prevents guessing. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,1000}=*");
 
     private final List<String> tokens;
 
-    /** Of the same length all, so that comparing them tells nothing of lengths. */
+    /** The tokens' hashes. They all have the same length, so comparing them does not reveal the length of a token. */
     private final List<byte[]> digests;
 
     private Tokens(List<String> tokens) {
@@ -35,7 +35,7 @@ final class Tokens {
         this.digests = tokens.stream().map(Tokens::digest).toList();
     }
 
-    /** @throws IOException with one line, which does not tell what the file holds */
+    /** @throws IOException with a one-line message that never includes the file's contents */
     static Tokens read(Path file) throws IOException {
         List<String> tokens = new ArrayList<>();
         try {
@@ -62,12 +62,15 @@ final class Tokens {
         return tokens.isEmpty();
     }
 
-    /** The one to show to others; there must be one. */
+    /** Returns the token to send. The set must not be empty. */
     String first() {
         return tokens.get(0);
     }
 
-    /** In a time that does not depend on what was shown, but for its length. */
+    /**
+     * Returns whether a token is accepted. The running time depends on the length of the argument, but not on its
+     * content.
+     */
     boolean has(String shown) {
         byte[] digest = digest(shown);
         boolean found = false;

@@ -23,29 +23,30 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The whole store, as {@code docs/openapi.yaml} describes it. Here a key is any bytes, percent-encoded, so that {@code PUT /a} and
- * {@code PUT /v1/kv/%2Fa} are the same. Answers about one key have its revision in the header {@code Revision}.
+ * Serves the routes under {@code /v1/}, which {@code docs/openapi.yaml} specifies. A key is an arbitrary
+ * percent-encoded byte string, so {@code PUT /a} and {@code PUT /v1/kv/%2Fa} write the same key. A response about a
+ * single key has the key's revision in the {@code Revision} header.
  *
  * <pre>
- * GET    /v1/kv/KEY                200 and the value, or 404
- * PUT    /v1/kv/KEY                204
- * DELETE /v1/kv/KEY                204, or 404 if there was none
- * PUT    /v1/kv/KEY?expect=V       204 if the value was V, else 412 and nothing is changed
- * PUT    /v1/kv/KEY?absent         204 if there was none, else 412
- * PUT, DELETE /v1/kv/KEY?revision=R   204 if that was its revision, else 412; 0 is that of an absent key
- * GET    /v1/kv?prefix=P           the pairs under a prefix, a page at a time
- * GET    /v1/watch?prefix=P&amp;after=R   what changed since a revision; waits for the first change
- * POST   /v1/sessions              opens a session; an update with session=S&amp;sequence=N takes effect once
- * GET    /v1/members               who takes part, and who leads
- * PUT    /v1/members/4             adds node 4 as a voter, or says where it is now; the body is its address
- * PUT    /v1/members/4?learner     adds it without a vote
- * DELETE /v1/members/4             removes it
- * POST   /v1/members/4/promote     gives a learner a vote
- * POST   /v1/members/4/lead        has the leader hand over to it
- * GET    /v1/snapshot              a backup of everything, as of one moment
- * GET    /v1/status                where this node stands
- * POST   /v1/rpc                   a KvRequest for a KvReply, both as KvCodec writes them; for this node alone
- * POST   /v1/batch                 the same for several updates and gets
+ * GET    /v1/kv/KEY                   200 with the value, or 404
+ * PUT    /v1/kv/KEY                   204
+ * DELETE /v1/kv/KEY                   204, or 404 if the key was absent
+ * PUT    /v1/kv/KEY?expect=V          204 if the value was V; otherwise 412, and nothing changes
+ * PUT    /v1/kv/KEY?absent            204 if the key was absent; otherwise 412
+ * PUT, DELETE /v1/kv/KEY?revision=R   204 if the key had revision R (0 if absent); otherwise 412
+ * GET    /v1/kv?prefix=P              one page of the pairs with a prefix
+ * GET    /v1/watch?prefix=P&amp;after=R   the changes after a revision; waits for the first change
+ * POST   /v1/sessions                 opens a session, for updates with session=S&amp;sequence=N
+ * GET    /v1/members                  the members and the leader
+ * PUT    /v1/members/4                adds node 4 as a future voter, or updates its address (the body)
+ * PUT    /v1/members/4?learner        adds node 4 as a learner
+ * DELETE /v1/members/4                removes node 4
+ * POST   /v1/members/4/promote        promotes a learner to voter
+ * POST   /v1/members/4/lead           transfers leadership to node 4
+ * GET    /v1/snapshot                 a consistent backup of the whole store
+ * GET    /v1/status                   this node's Raft status
+ * POST   /v1/rpc                      one KvRequest and its KvReply, encoded by KvCodec; never forwarded
+ * POST   /v1/batch                    like /v1/rpc, for several updates and gets
  * </pre>
  */
 final class V1Api {
@@ -72,7 +73,7 @@ final class V1Api {
         this.batches = new BatchApi(backend);
     }
 
-    /** One of a few words for what a path is about, which is not keys. */
+    /** Returns the {@code kind} label for metrics, for a path outside {@code /v1/kv}. */
     static String kind(String path) {
         String first = path.substring(V1.length()).split("/", 2)[0];
         return switch (first) {
@@ -82,11 +83,11 @@ final class V1Api {
     }
 
     /**
-     * Begins to answer.
+     * Handles a request without blocking.
      *
-     * @param query with its question mark, or empty
-     * @param right of who asks
-     * @param gone ends when nobody waits for the answer any more
+     * @param query the query string including its question mark, or an empty string
+     * @param right the client's right
+     * @param gone completes when the client disconnects
      */
     CompletableFuture<HttpAnswer> answer(
             String method, String path, String query, Bytes body, Right right, CompletableFuture<Void> gone) {
@@ -135,7 +136,10 @@ final class V1Api {
         };
     }
 
-    /** The key in the path, or the parameter: a path cannot end in a dot or two, since clients and proxies take them for steps. */
+    /**
+     * Returns the key from the path or from the {@code key} parameter. The parameter exists because clients and proxies
+     * normalize the path segments "." and "..".
+     */
     private static Bytes key(String path, Query query) {
         Bytes named = query.bytes("key");
         checkArgument(named == null || path.isEmpty(), "the key must be in the path or in a parameter, not in both");

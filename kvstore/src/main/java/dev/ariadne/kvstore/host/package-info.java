@@ -1,13 +1,15 @@
 /**
- * The store in the real world: HTTP for clients, one node as a whole, and clients that block and that do not. HTTP is spoken by
- * Netty, which no other package uses; nothing waits on its event loops.
+ * Runs the store on real threads, disks and sockets. This package contains the complete node, its HTTP server, and the
+ * blocking and asynchronous Java clients. It is the only package that uses Netty, and its code never blocks an event
+ * loop.
  *
- * <p>The plain HTTP interface is that of etcd's raftexample, with three differences: a PUT answers once it is committed, a GET
- * is linearizable, and whatever node is asked passes the request on to the leader. So an answer is the answer of the whole
- * cluster, whichever node gave it.
+ * <p>Outside {@code /v1/}, the HTTP API is that of etcd's raftexample, with three differences: a PUT returns only after
+ * it is committed, a GET is linearizable, and every node forwards requests to the leader. A response therefore holds
+ * for the whole cluster, regardless of the node that sent it.
  *
- * <p>A node that is to join asks the cluster who it is, draws an incarnation, and has that committed before it takes part: see
- * {@link dev.ariadne.kvstore.host.ClusterJoin}. In raftexample it is let in on the word of a flag.
+ * <p>A joining node gets the cluster ID from the members, generates a random incarnation, and commits it before it
+ * participates (see {@link dev.ariadne.kvstore.host.ClusterJoin}). In contrast, raftexample admits any node that is
+ * started with the join flag.
  */
 @NullMarked
 package dev.ariadne.kvstore.host;
