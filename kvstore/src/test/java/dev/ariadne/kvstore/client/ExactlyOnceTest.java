@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients and one machine behind an imaginary cluster, which loses, delays and refuses what it likes: what is done took effect
- * once, what was refused never did, and nothing took effect twice.
+ * Runs clients against one state machine behind a fake cluster that randomly loses, delays and refuses requests. An
+ * operation that ends as done must take effect exactly once, a refused one never, and no operation twice.
  */
 class ExactlyOnceTest {
     private static final int CLIENTS = 3;
@@ -34,12 +34,12 @@ class ExactlyOnceTest {
 
     private record Event(long time, long number, Runnable action) {}
 
-    /** One run. */
+    /** One randomized run. */
     private static final class Run {
         final SplittableRandom random;
         final PriorityQueue<Event> events =
                 new PriorityQueue<>(Comparator.comparingLong(Event::time).thenComparingLong(Event::number));
-        /** Fewer sessions than clients. */
+        /** Allows fewer sessions than there are clients, so that sessions are evicted. */
         final KvMachine machine = new KvMachine(CLIENTS - 1, 10);
 
         final Map<Bytes, Outcome> outcomes = new TreeMap<>();

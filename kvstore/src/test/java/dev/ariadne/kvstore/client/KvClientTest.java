@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Scripts: what the client sends, what it is told, and what it makes of that. */
+/** Scripted exchanges that check the client's requests and its reaction to each reply. */
 class KvClientTest {
     private static final List<NodeId> NODES = List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
     private static final KvOperation PUT = new KvOperation.Put(Bytes.utf8("k"), Bytes.utf8("v"));
@@ -32,7 +32,7 @@ class KvClientTest {
             new Administration.ChangeMembers(Transition.AUTO, Single.parseAll("r3"), AddressBook.EMPTY);
     private static final Result WRITTEN = new Result.Written(7);
 
-    /** An operation has 1000 ns, an attempt 100 ns, a pause between 5 and 40 ns. */
+    /** The timeouts are 1000 ns per operation and 100 ns per attempt. A backoff lasts 5 to 40 ns. */
     private final ClientConfig config = new ClientConfig(NODES, 1000, 100, 10, 40, false);
 
     private final ClientConfig readsAnywhere = new ClientConfig(NODES, 1000, 100, 10, 40, true);
@@ -67,7 +67,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_unanswered_update_is_sent_to_another_node_under_the_same_number() {
+    void unanswered_update_is_retried_on_another_node_with_the_same_sequence_number() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         Send second = sentAfterPause();
@@ -77,7 +77,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_update_whose_connection_is_gone_is_sent_to_another_node_without_waiting_for_its_reply() {
+    void update_is_retried_on_another_node_without_a_timeout_when_its_connection_is_lost() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         assertThat(client.onDisconnected(now, other(first.to()))).isEmpty();
@@ -87,12 +87,12 @@ class KvClientTest {
         Send second = sentAfterPause();
         assertThat(second.request().body()).isEqualTo(first.request().body());
         assertThat(second.to()).isNotEqualTo(first.to());
-        assertThat(outcome(done(first, WRITTEN))).as("it had arrived").isEqualTo(new Outcome.Done(WRITTEN));
+        assertThat(outcome(done(first, WRITTEN))).as("the first attempt had arrived").isEqualTo(new Outcome.Done(WRITTEN));
         assertThat(client.onDisconnected(now, second.to())).isEmpty();
     }
 
     @Test
-    void an_update_whose_connections_are_all_gone_is_unknown_in_the_end() {
+    void update_ends_unknown_if_every_attempt_loses_its_connection() {
         openSession(42);
         Optional<Action> action = client.start(now, PUT);
         while (action.isEmpty() || action.get() instanceof Send) {
@@ -106,7 +106,7 @@ class KvClientTest {
     }
 
     @Test
-    void all_nodes_get_their_turn() {
+    void retries_rotate_through_all_nodes() {
         TreeSet<NodeId> asked = new TreeSet<>();
         asked.add(sent(client.start(now, GET)).to());
         asked.add(sentAfterPause().to());
@@ -115,14 +115,14 @@ class KvClientTest {
     }
 
     @Test
-    void a_refusal_with_a_hint_is_followed_at_once() {
+    void leader_hint_is_followed_immediately() {
         Send first = sent(client.start(now, GET));
         NodeId leader = other(first.to());
         assertThat(sent(refused(first, leader)).to()).isEqualTo(leader);
     }
 
     @Test
-    void two_hints_in_a_row_are_not_followed_without_a_pause() {
+    void second_consecutive_hint_is_followed_only_after_a_backoff() {
         Send first = sent(client.start(now, GET));
         Send second = sent(refused(first, other(first.to())));
         assertThat(refused(second, first.to())).isEmpty();
@@ -131,14 +131,14 @@ class KvClientTest {
     }
 
     @Test
-    void a_hint_to_a_stranger_is_not_followed() {
+    void hint_to_a_non_member_is_ignored() {
         Send first = sent(client.start(now, GET));
         assertThat(refused(first, NodeId.of(9))).isEmpty();
         assertThat(NODES).contains(sentAfterPause().to());
     }
 
     @Test
-    void a_busy_leader_is_asked_again_after_a_pause() {
+    void busy_leader_is_retried_after_a_backoff() {
         Send first = sent(client.start(now, GET));
         assertThat(client.onReply(
                         now, first.to(), new KvReply.Refused(first.request().id(), KvReply.Reason.BUSY, first.to())))
@@ -147,7 +147,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_leader_that_stays_busy_is_left_for_another_node() {
+    void client_switches_nodes_if_the_leader_stays_busy() {
         Send first = sent(client.start(now, GET));
         Send last = first;
         for (int i = 0; i < 9 && last.to().equals(first.to()); i++) {
@@ -160,12 +160,12 @@ class KvClientTest {
     }
 
     @Test
-    void two_nodes_that_send_it_to_each_other_do_not_keep_it() {
+    void client_escapes_a_cycle_of_a_hint_and_a_round_robin_retry() {
         Send last = sent(client.start(now, GET));
         NodeId one = last.to();
         NodeId before = NODES.get((NODES.indexOf(one) + 2) % 3);
         for (int i = 0; i < 20 && (last.to().equals(one) || last.to().equals(before)); i++) {
-            // one names the node before it, which names nobody, and after which it is one's turn again
+            // The first node redirects to its predecessor, which gives no hint, so round-robin returns to the first.
             Optional<Action> next = refused(last, last.to().equals(one) ? before : null);
             last = next.isPresent() ? sent(next) : sentAfterPause();
         }
@@ -173,7 +173,7 @@ class KvClientTest {
     }
 
     @Test
-    void two_nodes_that_name_each_other_do_not_keep_it() {
+    void client_escapes_two_nodes_that_redirect_to_each_other() {
         Send last = sent(client.start(now, GET));
         NodeId one = last.to();
         NodeId two = other(one);
@@ -185,7 +185,7 @@ class KvClientTest {
     }
 
     @Test
-    void pauses_grow_up_to_their_bound_and_differ() {
+    void backoff_grows_to_its_limit_and_is_jittered() {
         client.start(now, GET);
         TreeSet<Long> pauses = new TreeSet<>();
         for (int i = 0; i < 6; i++) {
@@ -202,7 +202,7 @@ class KvClientTest {
     }
 
     @Test
-    void the_answer_to_an_earlier_attempt_counts() {
+    void reply_to_an_earlier_attempt_completes_the_operation() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         sentAfterPause();
@@ -210,7 +210,7 @@ class KvClientTest {
     }
 
     @Test
-    void the_answer_to_an_earlier_operation_does_not_count() {
+    void reply_to_an_earlier_operation_is_ignored() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         assertThat(outcomeAtDeadline()).isEqualTo(new Outcome.Unknown());
@@ -220,7 +220,7 @@ class KvClientTest {
     }
 
     @Test
-    void the_answer_to_another_life_of_the_client_does_not_count() {
+    void reply_to_another_incarnation_of_the_client_is_ignored() {
         Send get = sent(client.start(now, GET));
         RequestId foreign = new RequestId(8, get.request().id().attempt());
         assertThat(client.onReply(now, get.to(), new KvReply.Done(foreign, new Result.Value(null, 0))))
@@ -235,7 +235,7 @@ class KvClientTest {
     }
 
     @Test
-    void one_unanswered_attempt_among_refused_ones_makes_it_unknown() {
+    void outcome_is_unknown_if_one_attempt_among_refused_ones_got_no_reply() {
         openSession(42);
         refused(sent(client.start(now, PUT)), null);
         sentAfterPause();
@@ -244,7 +244,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_server_that_does_not_know_leaves_it_unknown() {
+    void unknown_reply_makes_the_outcome_unknown_despite_later_refusals() {
         openSession(42);
         Send put = sent(client.start(now, PUT));
         assertThat(client.onReply(
@@ -257,7 +257,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_server_that_does_not_know_is_asked_again_and_may_then_know() {
+    void retry_after_an_unknown_reply_can_succeed() {
         openSession(42);
         Send put = sent(client.start(now, PUT));
         client.onReply(now, put.to(), new KvReply.Unknown(put.request().id()));
@@ -268,7 +268,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_update_of_which_every_attempt_was_refused_ends_refused() {
+    void update_ends_refused_if_every_attempt_was_refused() {
         openSession(42);
         refused(sent(client.start(now, PUT)), null);
         now += 1000;
@@ -276,7 +276,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_refusal_that_comes_late_still_counts() {
+    void late_refusal_still_marks_its_attempt_as_refused() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         Send second = sentAfterPause();
@@ -287,7 +287,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_refusal_that_comes_twice_counts_once() {
+    void duplicate_refusal_marks_only_one_attempt_as_refused() {
         openSession(42);
         Send first = sent(client.start(now, PUT));
         sentAfterPause();
@@ -305,7 +305,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_answer_after_the_deadline_is_better_than_none() {
+    void result_after_the_deadline_is_still_accepted() {
         openSession(42);
         Send put = sent(client.start(now, PUT));
         now += 2000;
@@ -313,7 +313,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_update_without_a_session_was_never_sent() {
+    void update_ends_refused_if_no_session_could_be_opened() {
         client.start(now, PUT);
         assertThat(outcomeAtDeadline()).isEqualTo(new Outcome.Refused(null));
     }
@@ -327,7 +327,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_second_session_opened_by_a_retry_is_left_alone() {
+    void extra_session_opened_by_a_retry_is_not_used() {
         Send first = sent(client.start(now, PUT));
         Send second = sentAfterPause();
         Send put = sent(done(second, new Result.SessionOpened(43)));
@@ -338,7 +338,7 @@ class KvClientTest {
     }
 
     @Test
-    void an_expired_session_leaves_its_operation_unknown_and_is_replaced_for_the_next() {
+    void expired_session_makes_the_outcome_unknown_and_the_next_update_opens_a_new_one() {
         openSession(42);
         Send put = sent(client.start(now, PUT));
         assertThat(outcome(done(put, new Result.SessionExpired()))).isEqualTo(new Outcome.Unknown());
@@ -356,7 +356,7 @@ class KvClientTest {
     }
 
     @Test
-    void after_a_long_pause_the_deadline_comes_before_another_attempt() {
+    void wake_after_the_deadline_ends_the_operation_instead_of_retrying() {
         openSession(42);
         client.start(now, PUT);
         now += 10_000;
@@ -365,13 +365,13 @@ class KvClientTest {
     }
 
     @Test
-    void a_wake_before_its_time_does_nothing() {
+    void early_wake_does_nothing() {
         client.start(now, GET);
         assertThat(client.wake(client.nextWake() - 1)).isEmpty();
     }
 
     @Test
-    void reads_go_where_updates_go() {
+    void reads_go_to_the_leader_by_default() {
         Send open = sent(client.start(now, PUT));
         NodeId leader = other(open.to());
         Send put = sent(done(sent(refused(open, leader)), new Result.SessionOpened(42)));
@@ -384,7 +384,7 @@ class KvClientTest {
     }
 
     @Test
-    void reads_anywhere_go_to_random_nodes_and_updates_still_to_the_leader() {
+    void reads_anywhere_spreads_reads_but_still_sends_updates_to_the_leader() {
         KvClient anywhere = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
         Send open = sent(anywhere.start(now, PUT));
         NodeId leader = other(open.to());
@@ -405,7 +405,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_read_that_was_refused_anywhere_follows_the_hint_and_then_tries_the_others() {
+    void refused_read_anywhere_follows_the_hint_and_then_tries_other_nodes() {
         KvClient anywhere = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
         Send first = sent(anywhere.start(now, GET));
         NodeId leader = other(first.to());
@@ -420,7 +420,7 @@ class KvClientTest {
     }
 
     @Test
-    void what_an_operator_asks_needs_no_session_and_is_over_with_its_answer() {
+    void administrative_request_needs_no_session() {
         for (Administration administration : List.of(CHANGE, new Administration.TransferLeadership(NodeId.of(2)))) {
             Send asked = sent(client.start(now, administration));
             assertThat(asked.request().body()).isEqualTo(administration);
@@ -430,7 +430,7 @@ class KvClientTest {
     }
 
     @Test
-    void commands_of_sessions_that_others_keep_are_sent_as_they_are() {
+    void commands_with_caller_managed_sessions_are_sent_unchanged() {
         Send open = sent(client.start(now, new Command.OpenSession()));
         assertThat(open.request().body()).isEqualTo(new Command.OpenSession());
         Result opened = new Result.SessionOpened(42);
@@ -445,12 +445,12 @@ class KvClientTest {
         now += 1000;
         assertThat(outcome(client.wake(now))).isEqualTo(new Outcome.Unknown());
         assertThat(sent(client.start(now, PUT)).request().body())
-                .as("its own session is another")
+                .as("the client does not adopt the caller's session")
                 .isEqualTo(new Command.OpenSession());
     }
 
     @Test
-    void a_watch_may_take_as_long_as_it_asks_for_and_goes_anywhere() {
+    void watch_extends_the_timeout_by_its_wait_and_goes_to_any_node() {
         TreeSet<NodeId> asked = new TreeSet<>();
         for (int i = 0; i < 20; i++) {
             Send watch = sent(client.start(now, new KvOperation.Watch(Bytes.EMPTY, 3, 10, 5000)));
@@ -462,7 +462,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_client_follows_the_members() {
+    void client_contacts_the_new_members_after_follow() {
         client.follow(List.of(NodeId.of(4)));
         Send get = sent(client.start(now, GET));
         assertThat(get.to()).isEqualTo(NodeId.of(4));
@@ -471,12 +471,12 @@ class KvClientTest {
         Send again = sent(client.start(now, GET));
         assertThat(again.to()).isEqualTo(NodeId.of(4));
         assertThat(sent(refused(again, NodeId.of(5))).to())
-                .as("a hint to a new one")
+                .as("a hint to a new member is followed")
                 .isEqualTo(NodeId.of(5));
     }
 
     @Test
-    void a_refused_change_is_asked_for_again_after_pauses_that_grow() {
+    void refused_membership_change_is_retried_with_growing_backoff() {
         Send first = sent(client.start(now, CHANGE));
         for (int i = 0; i < 4; i++) {
             assertThat(changeRefused(first)).isEmpty();
@@ -484,7 +484,7 @@ class KvClientTest {
             assertThat(client.nextWake() - now).isBetween(bound / 2, bound);
             now = client.nextWake();
             Send again = sent(client.wake(now));
-            assertThat(again.to()).as("who refused is the leader").isEqualTo(first.to());
+            assertThat(again.to()).as("only the leader refuses a change").isEqualTo(first.to());
             assertThat(again.request().body()).isEqualTo(CHANGE);
             first = again;
         }
@@ -493,7 +493,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_change_that_is_refused_until_time_is_up_ends_refused() {
+    void membership_change_ends_refused_if_refused_until_the_deadline() {
         long end = now + 1000;
         Send asked = sent(client.start(now, CHANGE));
         Optional<Action> action = changeRefused(asked);
@@ -509,7 +509,7 @@ class KvClientTest {
     }
 
     @Test
-    void a_change_of_which_one_attempt_went_unanswered_ends_unknown() {
+    void membership_change_ends_unknown_if_one_attempt_got_no_reply() {
         Send first = sent(client.start(now, CHANGE));
         changeRefused(first);
         sentAfterPause();
@@ -518,7 +518,7 @@ class KvClientTest {
     }
 
     @Test
-    void there_is_one_operation_at_a_time() {
+    void starting_a_second_operation_concurrently_is_rejected() {
         client.start(now, GET);
         assertThatThrownBy(() -> client.start(now, GET)).hasMessage("another operation is in progress");
     }
@@ -543,7 +543,7 @@ class KvClientTest {
         return client.onReply(now, request.to(), reply);
     }
 
-    /** Lets the attempt in flight, if there is one, and the pause after it run out. */
+    /** Advances time past the timeout of the attempt in flight, if any, and past the following backoff. */
     private Send sentAfterPause() {
         for (int i = 0; i < 2; i++) {
             now = client.nextWake();
@@ -555,7 +555,7 @@ class KvClientTest {
         throw new AssertionError("nothing was sent");
     }
 
-    /** Lets every attempt go unanswered. */
+    /** Lets every attempt time out until the operation ends. */
     private Outcome outcomeAtDeadline() {
         long end = now + 1000;
         while (true) {

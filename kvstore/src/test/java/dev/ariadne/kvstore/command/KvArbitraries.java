@@ -13,7 +13,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Any value of every form. */
+/** Generators for every kind of encodable value. */
 final class KvArbitraries {
     private KvArbitraries() {}
 

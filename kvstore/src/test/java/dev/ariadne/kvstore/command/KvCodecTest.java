@@ -39,7 +39,7 @@ class KvCodecTest {
         return KvArbitraries.replies();
     }
 
-    /** One sealed form of each kind, with the reader for it. */
+    /** Generates encoded values of every kind, each with its decoder. */
     @Provide
     Arbitrary<Form> forms() {
         return Arbitraries.oneOf(
@@ -60,27 +60,27 @@ class KvCodecTest {
     }
 
     @Property(seed = "1")
-    void a_command_comes_back(@ForAll("commands") Command command) throws CodecException {
+    void command_survives_a_round_trip(@ForAll("commands") Command command) throws CodecException {
         assertThat(KvCodec.decodeCommand(KvCodec.encode(command))).isEqualTo(command);
     }
 
     @Property(seed = "2")
-    void a_result_comes_back(@ForAll("results") Result result) throws CodecException {
+    void result_survives_a_round_trip(@ForAll("results") Result result) throws CodecException {
         assertThat(KvCodec.decodeResult(KvCodec.encode(result))).isEqualTo(result);
     }
 
     @Property(seed = "3")
-    void a_request_comes_back(@ForAll("requests") KvRequest request) throws CodecException {
+    void request_survives_a_round_trip(@ForAll("requests") KvRequest request) throws CodecException {
         assertThat(KvCodec.decodeRequest(KvCodec.encode(request))).isEqualTo(request);
     }
 
     @Property(seed = "4")
-    void a_reply_comes_back(@ForAll("replies") KvReply reply) throws CodecException {
+    void reply_survives_a_round_trip(@ForAll("replies") KvReply reply) throws CodecException {
         assertThat(KvCodec.decodeReply(KvCodec.encode(reply))).isEqualTo(reply);
     }
 
     @Property(seed = "5")
-    void one_changed_bit_is_damage(@ForAll("forms") Form form, @ForAll int where) {
+    void flipped_bit_is_detected(@ForAll("forms") Form form, @ForAll int where) {
         byte[] bytes = form.sealed().toByteArray();
         int bit = Math.floorMod(where, bytes.length * 8);
         bytes[bit / 8] ^= (byte) (1 << bit % 8);
@@ -88,20 +88,20 @@ class KvCodecTest {
     }
 
     @Property(seed = "6")
-    void a_missing_end_is_damage(@ForAll("forms") Form form, @ForAll int where) {
+    void truncation_is_detected(@ForAll("forms") Form form, @ForAll int where) {
         byte[] bytes = form.sealed().toByteArray();
         byte[] shorter = Arrays.copyOf(bytes, Math.floorMod(where, bytes.length));
         assertThatThrownBy(form.reading(Bytes.wrap(shorter))).isInstanceOf(CodecException.class);
     }
 
     @Property(seed = "7")
-    void any_other_bytes_are_damage(@ForAll byte[] bytes, @ForAll("forms") Form form) {
+    void random_bytes_are_rejected(@ForAll byte[] bytes, @ForAll("forms") Form form) {
         assertThatThrownBy(form.reading(Bytes.copyOf(bytes))).isInstanceOf(CodecException.class);
     }
 
-    /** Contents under a valid checksum, as another version or a program at fault would send them. */
+    /** Uses random contents with a valid checksum, as another version or a buggy program might send them. */
     @Property(seed = "8")
-    void sealed_nonsense_is_damage_or_an_equal_form(@ForAll byte[] contents) {
+    void random_contents_are_rejected_or_encode_back_to_the_same_bytes(@ForAll byte[] contents) {
         for (char kind : new char[] {'C', 'R', 'Q', 'A'}) {
             Bytes sealed = sealed(kind, out -> {
                 for (byte b : contents) {
@@ -123,7 +123,7 @@ class KvCodecTest {
     }
 
     @Example
-    void one_form_is_not_taken_for_another() {
+    void form_of_another_kind_is_rejected() {
         Bytes command = KvCodec.encode(new Command.OpenSession());
         assertThatThrownBy(() -> KvCodec.decodeResult(command))
                 .isInstanceOf(CodecException.class)
@@ -131,7 +131,7 @@ class KvCodecTest {
     }
 
     @Example
-    void no_entry_holds_what_is_no_command() {
+    void log_entry_that_is_not_a_command_is_rejected() {
         List<Consumer<ByteWriter>> others = List.of(
                 out -> out.int8(1).int8(0).bytes(Bytes.utf8("a key to be read")),
                 out -> out.int8(4).int64(2));
@@ -143,13 +143,13 @@ class KvCodecTest {
     }
 
     @Example
-    void bytes_after_the_contents_are_damage() {
+    void trailing_bytes_are_rejected() {
         Bytes sealed = sealed('C', out -> out.int64(0));
         assertThatThrownBy(() -> KvCodec.decodeCommand(sealed)).hasMessage("form C: 7 bytes too many from byte 3 on");
     }
 
     @Example
-    void a_length_beyond_the_end_is_damage_before_anything_is_allocated() {
+    void length_beyond_the_end_is_rejected_before_allocation() {
         Bytes sealed = sealed('R', out -> {
             out.int8(5);
             out.int8(1);
@@ -160,7 +160,7 @@ class KvCodecTest {
     }
 
     @Example
-    void a_key_or_value_beyond_its_bound_cannot_be_built() {
+    void oversized_key_or_value_is_rejected() {
         Bytes longKey = Bytes.wrap(new byte[KvOperation.KEY_BYTES_MAX + 1]);
         Bytes longValue = Bytes.wrap(new byte[KvOperation.VALUE_BYTES_MAX + 1]);
         assertThatThrownBy(() -> new KvOperation.Get(longKey)).hasMessage("a key of 4097 bytes exceeds 4096");
@@ -169,7 +169,7 @@ class KvCodecTest {
     }
 
     @Example
-    void every_kind_is_among_the_arbitrary_ones() {
+    void generators_cover_every_subtype() {
         assertAllKindsAmong(commands(), Command.class);
         assertAllKindsAmong(KvArbitraries.bodies(), KvRequest.Body.class);
         assertAllKindsAmong(KvArbitraries.updates(), KvOperation.Update.class);

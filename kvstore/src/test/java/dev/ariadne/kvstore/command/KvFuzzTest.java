@@ -18,28 +18,28 @@ import net.jqwik.api.RandomGenerator;
 class KvFuzzTest {
     private static final int SAMPLES = 200;
 
-    /** Throws at what it does not accept. */
+    /** Throws if the input is invalid. */
     private interface Decoder<T> {
         T decode(Bytes form) throws CodecException;
     }
 
     @Example
-    void commands_are_read_or_refused() throws Exception {
+    void corrupted_commands_are_decoded_or_rejected() throws Exception {
         fuzz("commands", KvArbitraries.commands(), KvCodec::encode, KvCodec::decodeCommand);
     }
 
     @Example
-    void results_are_read_or_refused() throws Exception {
+    void corrupted_results_are_decoded_or_rejected() throws Exception {
         fuzz("results", KvArbitraries.results(), KvCodec::encode, KvCodec::decodeResult);
     }
 
     @Example
-    void requests_are_read_or_refused() throws Exception {
+    void corrupted_requests_are_decoded_or_rejected() throws Exception {
         fuzz("requests", KvArbitraries.requests(), KvCodec::encode, KvCodec::decodeRequest);
     }
 
     @Example
-    void replies_are_read_or_refused() throws Exception {
+    void corrupted_replies_are_decoded_or_rejected() throws Exception {
         fuzz("replies", KvArbitraries.replies(), KvCodec::encode, KvCodec::decodeReply);
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may do what, and what others are told. */
+/** The rights that credentials grant, and the errors for insufficient credentials. */
 class AccessControlTest {
     private static final String USER = "0123456789abcdef-user";
     private static final String NEXT = "0123456789abcdef-next";
@@ -32,14 +32,14 @@ class AccessControlTest {
     }
 
     @Test
-    void where_nothing_is_asked_everybody_may_do_everything() {
+    void every_client_has_all_rights_if_no_credentials_are_configured() {
         AccessControl open = new AccessControl(Tokens.NONE, Tokens.NONE, false, true);
         assertThat(open.right(null, List.of())).isEqualTo(Right.ADMINISTER);
         assertThat(open.right("Bearer anything-at-all-is-good", List.of())).isEqualTo(Right.ADMINISTER);
     }
 
     @Test
-    void a_token_has_a_right() {
+    void token_grants_its_right() {
         AccessControl access = new AccessControl(users, administrators, false, true);
         assertThat(access.right(null, List.of())).isEqualTo(Right.NOTHING);
         assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.USE);
@@ -54,14 +54,14 @@ class AccessControlTest {
     }
 
     @Test
-    void the_only_token_is_for_everything() {
+    void client_token_grants_all_rights_if_there_are_no_admin_tokens() {
         AccessControl access = new AccessControl(users, Tokens.NONE, false, true);
         assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.ADMINISTER);
         assertThat(access.right("Bearer " + ADMIN, List.of())).isEqualTo(Right.NOTHING);
     }
 
     @Test
-    void where_only_administrators_have_a_token_the_others_need_none() {
+    void clients_need_no_token_if_only_admin_tokens_are_configured() {
         AccessControl access = new AccessControl(Tokens.NONE, administrators, false, true);
         assertThat(access.right(null, List.of())).isEqualTo(Right.USE);
         assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.USE);
@@ -69,7 +69,7 @@ class AccessControlTest {
     }
 
     @Test
-    void a_certificate_has_a_right_too() {
+    void certificate_grants_a_right_based_on_its_names() {
         AccessControl access = new AccessControl(Tokens.NONE, Tokens.NONE, true, false);
         assertThat(access.right(null, List.of())).isEqualTo(Right.NOTHING);
         assertThat(access.right(null, List.of("alice"))).isEqualTo(Right.USE);
@@ -83,7 +83,7 @@ class AccessControlTest {
     }
 
     @Test
-    void what_is_asked_needs_a_right() {
+    void each_route_requires_its_right() {
         needs(Right.NOTHING, "GET /health", "GET /ready", "HEAD /health", "GET /ready?verbose", "GET /metrics");
         needs(
                 Right.USE,
@@ -129,7 +129,7 @@ class AccessControlTest {
     }
 
     @Test
-    void an_objection_says_what_is_needed() {
+    void error_names_the_required_credentials() {
         AccessControl access = new AccessControl(users, administrators, false, true);
         says(
                 access.objection("GET", "/key", null, Right.NOTHING),
@@ -148,7 +148,7 @@ class AccessControlTest {
     }
 
     @Test
-    void a_file_without_a_good_token_is_refused() {
+    void token_file_without_valid_tokens_is_rejected() {
         refuses("", " contains no token");
         refuses("\n \n", " contains no token");
         refuses("short\n", " contains an invalid token");

@@ -36,7 +36,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     private static final NodeId TWO = NodeId.of(2);
     private static final Bytes KEY = Bytes.utf8("k");
 
-    /** What was sent and not answered. */
+    /** The requests that the client has sent and the test has not taken yet. */
     private final ConcurrentLinkedQueue<Sent> sent = new ConcurrentLinkedQueue<>();
 
     private record Sent(NodeId to, KvRequest request, CompletableFuture<KvReply> reply) {}
@@ -44,8 +44,8 @@ class AsyncKvClientTest extends KvNodeFixture {
     @Test
     @Tag("live")
     @OnMachine
-    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
-    void many_operations_at_once_are_each_done_once() throws Exception {
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void concurrent_operations_each_take_effect_once() throws Exception {
         startThree();
         Map<NodeId, Address> servers = new TreeMap<>();
         nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
@@ -60,7 +60,7 @@ class AsyncKvClientTest extends KvNodeFixture {
             }
             for (CompletableFuture<Outcome> put : puts) {
                 assertThat(put.get(20, TimeUnit.SECONDS))
-                        .as("if it was done twice, the second found a revision")
+                        .as("a second execution would have failed the revision condition")
                         .isInstanceOfSatisfying(
                                 Done.class, done -> assertThat(done.result()).isInstanceOf(Result.Written.class));
             }
@@ -70,7 +70,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void a_hint_is_followed_and_a_session_is_used_again() throws Exception {
+    void leader_hint_is_followed_and_the_pooled_client_is_reused() throws Exception {
         try (AsyncKvClient client = scripted(10_000, 10_000)) {
             CompletableFuture<Outcome> first = client.execute(new Get(KEY));
             Sent asked = take();
@@ -93,7 +93,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void operations_at_once_have_clients_of_their_own() throws Exception {
+    void concurrent_operations_use_separate_clients() throws Exception {
         try (AsyncKvClient client = scripted(10_000, 10_000)) {
             var unused = client.execute(new Get(KEY));
             var another = client.execute(new Get(KEY));
@@ -104,7 +104,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void when_time_is_up_what_was_sent_is_unknown_and_what_was_not_is_refused() throws Exception {
+    void timeout_yields_unknown_for_a_sent_update_and_refused_for_an_unsent_one() throws Exception {
         try (AsyncKvClient client = scripted(60_000, 20)) {
             CompletableFuture<Outcome> unsent = client.execute(new Put(KEY, KEY), Duration.ofMillis(100));
             assertThat(unsent.get(20, TimeUnit.SECONDS))
@@ -124,7 +124,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void a_client_that_is_closed_keeps_nobody_waiting() throws Exception {
+    void closing_the_client_ends_all_operations() throws Exception {
         AsyncKvClient client = scripted(60_000, 60_000);
         CompletableFuture<Outcome> unsent = client.execute(new Put(KEY, KEY));
         CompletableFuture<Outcome> sentOut = client.execute(new Get(KEY));
@@ -137,7 +137,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void who_is_not_let_in_learns_it_and_may_ask_again() throws Exception {
+    void denied_operation_fails_and_the_client_stays_usable() throws Exception {
         try (AsyncKvClient client = scripted(60_000, 60_000)) {
             CompletableFuture<Outcome> denied = client.execute(new Get(KEY));
             take().reply().completeExceptionally(new DeniedException("not you"));
@@ -147,13 +147,13 @@ class AsyncKvClientTest extends KvNodeFixture {
             asked.reply().complete(new KvReply.Done(asked.request().id(), new Result.Value(null, 0)));
             assertThat(next.get(20, TimeUnit.SECONDS)).isInstanceOf(Done.class);
             assertThat(client.execute(new Put(KEY, KEY), Duration.ofMillis(100)).get(20, TimeUnit.SECONDS))
-                    .as("that was another operation")
+                    .as("the denial does not affect a later operation")
                     .isInstanceOf(Outcome.Refused.class);
         }
     }
 
     @Test
-    void what_an_earlier_attempt_may_have_done_is_unknown_even_if_the_next_is_denied() throws Exception {
+    void outcome_is_unknown_if_a_denial_follows_an_indeterminate_attempt() throws Exception {
         try (AsyncKvClient client = scripted(60_000, 60_000)) {
             CompletableFuture<Outcome> put = client.execute(new Put(KEY, KEY));
             Sent open = take();
@@ -166,7 +166,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void a_denial_that_comes_late_is_of_no_matter() throws Exception {
+    void denial_of_an_obsolete_attempt_is_ignored() throws Exception {
         try (AsyncKvClient client = scripted(60_000, 20)) {
             CompletableFuture<Outcome> get = client.execute(new Get(KEY));
             Sent first = take();
@@ -179,7 +179,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     }
 
     @Test
-    void a_client_that_blocks_tells_a_denial_from_what_nobody_knows() {
+    void blocking_client_distinguishes_a_denial_from_an_unknown_outcome() {
         List<Reason> refusals = new ArrayList<>();
         Calls calls = (to, request, nanosMax) -> {
             if (request.body() instanceof OpenSession) {

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Batches before a node that has the longest value under every key. */
+/** Sends batches to a fake node that returns a maximum-size value for every key. */
 class BatchApiTest implements EmptyBackend {
     private static final Get GET = new Get(Bytes.utf8("key"));
     private static final Result VALUE = new Result.Value(Bytes.wrap(new byte[KvOperation.VALUE_BYTES_MAX]), 1);
@@ -33,7 +33,7 @@ class BatchApiTest implements EmptyBackend {
     private final List<KvRequest> asked = new ArrayList<>();
 
     @Test
-    void replies_come_in_order_and_without_results_once_the_answer_is_long() throws CodecException {
+    void replies_are_in_order_and_become_unknown_beyond_the_response_size_limit() throws CodecException {
         List<Bytes> forms = Batch.split(post(batch(Collections.nCopies(6, GET))).body());
         assertThat(forms).hasSize(6);
         for (int i = 0; i < forms.size(); i++) {
@@ -44,7 +44,7 @@ class BatchApiTest implements EmptyBackend {
     }
 
     @Test
-    void nobody_administers_or_watches_through_a_batch() {
+    void batch_with_an_administrative_request_a_watch_or_a_range_is_rejected() {
         String line = "request 2 of the batch is not an update or a get; send it to /v1/rpc";
         refuses(batch(List.of(GET, new TransferLeadership(NodeId.of(2)))), line);
         refuses(batch(List.of(GET, new Watch(Bytes.EMPTY, 0, 1, 1))), line);
@@ -52,12 +52,12 @@ class BatchApiTest implements EmptyBackend {
     }
 
     @Test
-    void too_many_are_refused() {
+    void batch_with_too_many_requests_is_rejected() {
         refuses(batch(Collections.nCopies(257, GET)), "the batch has 257 parts, but the limit is 256");
     }
 
     @Test
-    void a_batch_that_is_cut_off_or_damaged_anywhere_is_refused_as_a_whole() {
+    void truncated_or_corrupt_batch_is_rejected_as_a_whole() {
         byte[] whole = batch(List.of(GET, GET)).toByteArray();
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
@@ -86,7 +86,7 @@ class BatchApiTest implements EmptyBackend {
 
     @Override
     public CompletableFuture<Outcome> execute(Operation operation) {
-        throw new AssertionError("a batch is for this node alone");
+        throw new AssertionError("a batch must not be forwarded");
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Senders run when the test says so, and a server that answers each request with its number. */
+/** The test decides when the senders run. The fake server replies to each request with its attempt number. */
 @Timeout(60)
 class BatchingCallsTest {
     private static final NodeId SERVER = NodeId.of(1);
@@ -36,7 +36,7 @@ class BatchingCallsTest {
     private final List<Integer> sizes = new ArrayList<>();
     private final List<KvRequest.Body> alone = new ArrayList<>();
 
-    /** What happens while the next batches are under way, one each. */
+    /** Actions to run while the next batches are in flight, one per batch. */
     private final Queue<Runnable> meanwhile = new ArrayDeque<>();
 
     private final BatchingCalls calls = new BatchingCalls(
@@ -56,7 +56,7 @@ class BatchingCallsTest {
     private final List<CompletableFuture<KvReply>> replies = new ArrayList<>();
 
     @Test
-    void calls_that_wait_leave_together_and_each_gets_its_own_reply() {
+    void waiting_calls_are_sent_together_and_each_gets_its_own_reply() {
         ask(600, GET, LONG);
         send();
         assertThat(sizes).containsExactly(256, 256, 88);
@@ -68,7 +68,7 @@ class BatchingCallsTest {
     }
 
     @Test
-    void a_third_batch_waits_for_one_of_two() {
+    void at_most_two_batches_are_in_flight() {
         meanwhile.add(() -> {
             ask(2, GET, LONG);
             send();
@@ -84,7 +84,7 @@ class BatchingCallsTest {
     }
 
     @Test
-    void batches_stay_short_and_what_is_long_or_slow_goes_alone() {
+    void batches_respect_the_size_limit_and_large_puts_and_watches_are_sent_alone() {
         Watch watch = new Watch(Bytes.EMPTY, 0, 1, LONG);
         ask(1, put(70_000), LONG);
         ask(1, watch, LONG);
@@ -95,7 +95,7 @@ class BatchingCallsTest {
     }
 
     @Test
-    void a_call_whose_time_is_up_while_it_waits_is_never_sent() {
+    void call_that_times_out_in_the_queue_is_never_sent() {
         for (int i = 0; i < 3; i++) {
             ask(1, GET, 1);
             assertThat(replies.get(i).join()).isInstanceOf(KvReply.Unknown.class);
@@ -107,7 +107,7 @@ class BatchingCallsTest {
     }
 
     @Test
-    void a_denial_reaches_every_caller_and_holds_up_no_later_batch() {
+    void denial_reaches_every_caller_and_does_not_block_later_batches() {
         for (int i = 0; i < 3; i++) {
             meanwhile.add(() -> {
                 throw new DeniedException("no token");

@@ -21,7 +21,7 @@ class CoalescingOutboxTest {
     private final CoalescingOutbox out = new CoalescingOutbox(sent::add);
 
     @Test
-    void of_the_heartbeats_of_a_turn_each_node_gets_the_last() {
+    void each_node_gets_only_the_last_heartbeat_of_an_iteration() {
         for (long ticket = 1; ticket <= 100; ticket++) {
             out.send(heartbeat(2, ticket));
             out.send(heartbeat(3, ticket));
@@ -33,7 +33,7 @@ class CoalescingOutboxTest {
     }
 
     @Test
-    void a_commit_index_goes_out_with_the_next_entries_or_after_a_while() {
+    void commit_index_is_sent_with_the_next_entries_or_after_a_delay() {
         out.send(append(2, 5));
         out.send(append(3, 5));
         out.flush(100);
@@ -51,7 +51,7 @@ class CoalescingOutboxTest {
     }
 
     @Test
-    void while_put_follows_put_the_loop_wakes_at_intervals() {
+    void loop_wakes_periodically_under_a_steady_stream_of_puts() {
         out.send(append(2, 5));
         out.flush(0);
         out.send(append(2, 6, ENTRY));

@@ -27,13 +27,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two clusters were begun with the same addresses, one after the other. */
+/** Two clusters were created with the same addresses, one after the other. */
 class EarlierClusterTest {
     @TempDir
     private Path temporary;
 
     @Test
-    void a_node_of_the_earlier_one_does_not_take_part_in_the_later_one() throws IOException {
+    void node_of_the_earlier_cluster_refuses_to_start() throws IOException {
         List<Address> cluster = FreePorts.choose(2).stream()
                 .map(port -> new Address("127.0.0.1", port))
                 .toList();

@@ -8,7 +8,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What is behind the HTTP interface where a test is about something else: it reads as it executes, and has nothing to tell of itself. */
+/** A stub backend for HTTP tests. It serves local reads through {@code execute} and reports no status. */
 interface EmptyBackend extends HttpApi.Backend {
     @Override
     default CompletableFuture<Outcome> readHere(Read read) {

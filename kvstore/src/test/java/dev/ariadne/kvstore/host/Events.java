@@ -3,7 +3,7 @@ package dev.ariadne.kvstore.host;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What became of a node. */
+/** Records the events that a node reports. */
 final class Events implements NodeListener {
     final List<String> refusals = new CopyOnWriteArrayList<>();
     volatile boolean removed;

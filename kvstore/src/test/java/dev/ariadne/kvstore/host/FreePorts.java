@@ -9,14 +9,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for nodes that are stopped and started again. They lie below those that systems give to outgoing connections, one of which
- * could otherwise take the port of a node while it is down.
+ * Chooses ports for nodes that are restarted. The ports are below the ephemeral range, so an outgoing connection cannot
+ * take a node's port while the node is down.
  */
 final class FreePorts {
     private static final int FIRST = 12_000;
     private static final int COUNT = 18_000;
 
-    /** Tests run at the same time, and a port is free again between being chosen and being used: none is given twice soon. */
+    /** Concurrent tests share this counter, because a port is still free between being chosen and being bound. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Requests from an event loop to a node that answers at the end of its turn, unless it has stopped. */
+/**
+ * Passes requests from an event loop to a fake node, which replies at the end of each iteration unless it has stopped.
+ */
 @Timeout(30)
 class HandoverTest implements NodeLoop.Node, Handover.Server {
     private static final KvReply.Reason BUSY = KvReply.Reason.BUSY;
@@ -39,9 +41,9 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     }
 
     @Test
-    void a_round_is_one_input_and_its_replies_come_back_together() throws Exception {
+    void round_becomes_one_input_and_its_replies_return_together() throws Exception {
         List<CompletableFuture<KvReply>> replies = onFront(() -> List.of(ask(1), ask(2), ask(3)));
-        onFront(() -> true); // the round is over
+        onFront(() -> true); // waits for the round to end
         assertThat(loop.queued()).isEqualTo(1);
         List<CompletableFuture<Boolean>> last = new ArrayList<>();
         for (CompletableFuture<KvReply> reply : replies) {
@@ -49,9 +51,9 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
                     given -> front.inEventLoop() && replies.stream().anyMatch(each -> !each.isDone())));
         }
         CompletableFuture<Integer> pending =
-                replies.get(0).thenApply(given -> front.pendingTasks()); // none that would bring the others
+                replies.get(0).thenApply(given -> front.pendingTasks()); // no other task delivers replies
         loop.start(this);
-        assertThat(last.get(0).get()).as("on the event loop, before the others").isTrue();
+        assertThat(last.get(0).get()).as("on the event loop, before the other replies").isTrue();
         assertThat(pending.get()).isZero();
         for (int i = 0; i < 3; i++) {
             assertThat(replies.get(i).get()).isEqualTo(new KvReply.Unknown(new RequestId(1, i + 1)));
@@ -59,7 +61,7 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     }
 
     @Test
-    void a_long_round_is_handed_over_in_growing_parts_before_it_ends() throws Exception {
+    void long_round_is_passed_on_in_growing_parts_before_it_ends() throws Exception {
         List<CompletableFuture<KvReply>> replies = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
             List<Integer> partsEndAt = onFront(() -> askMany(200, replies));
@@ -71,7 +73,7 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
         }
     }
 
-    /** Returns after how many requests the loop got an input. */
+    /** Submits requests, and returns the request counts at which the node loop got an input. */
     private List<Integer> askMany(int count, List<CompletableFuture<KvReply>> replies) {
         List<Integer> inputs = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
@@ -85,7 +87,7 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     }
 
     @Test
-    void another_round_is_another_input() throws Exception {
+    void each_round_becomes_a_separate_input() throws Exception {
         onFront(() -> ask(1));
         onFront(() -> ask(2));
         onFront(() -> true);
@@ -93,14 +95,14 @@ class HandoverTest implements NodeLoop.Node, Handover.Server {
     }
 
     @Test
-    void what_the_loop_does_not_take_is_refused() throws Exception {
+    void request_is_refused_if_the_node_loop_rejects_the_input() throws Exception {
         loop.close();
         CompletableFuture<KvReply> reply = onFront(() -> ask(1));
         assertThat(reply.get()).isEqualTo(new KvReply.Refused(new RequestId(1, 1), BUSY, null));
     }
 
     @Test
-    void what_a_node_still_had_to_take_when_it_stopped_is_answered() throws Exception {
+    void request_that_is_still_queued_when_the_node_stops_gets_a_reply() throws Exception {
         CompletableFuture<KvReply> reply = onFront(() -> ask(1));
         onFront(() -> true);
         loop.fail("it fails before its first turn", null);

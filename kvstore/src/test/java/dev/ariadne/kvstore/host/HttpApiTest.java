@@ -48,7 +48,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What each request asks of the store, and what each outcome looks like from outside. */
+/** Checks the operation that each request produces, and the response for each outcome. */
 class HttpApiTest implements EmptyBackend {
     private static final AddressBook ADDRESSES = AddressBook.of(NodeId.of(1), new Contact("127.0.0.1:9021", 11))
             .with(NodeId.of(2), new Contact("127.0.0.1:9022", 0));
@@ -94,7 +94,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void a_plain_key_is_the_target_as_it_stands() {
+    void raftexample_key_is_the_unmodified_request_target() {
         asks("PUT", "/a%2Fb?c=d", new Put(Bytes.utf8("/a%2Fb?c=d"), Bytes.utf8("body")));
         asks("PUT", "/", new Put(Bytes.utf8("/"), Bytes.utf8("body")));
         asks("PUT", "/v1", new Put(Bytes.utf8("/v1"), Bytes.utf8("body")));
@@ -119,7 +119,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void results_have_their_status() {
+    void each_result_maps_to_its_status() {
         answers(new Done(new Result.Value(Bytes.utf8("v"), 7)), 200, "v");
         answers(new Done(new Result.Value(null, 0)), 404, "there is no such key\n");
         answers(new Done(new Result.Written(7)), 204, "");
@@ -131,7 +131,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void not_done_and_not_known_are_told_apart() {
+    void refused_and_unknown_outcomes_have_different_statuses() {
         answers(new Outcome.Refused(null), 503, "nothing was done: no node responded in time\n");
         for (KvReply.Reason reason : KvReply.Reason.values()) {
             next = new Outcome.Refused(reason);
@@ -143,7 +143,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void what_is_wrong_is_said_in_one_line() {
+    void errors_are_one_line_long() {
         assertThat(ask("PATCH", "/a").headers()).isEqualTo(Map.of("Allow", "PUT, GET, POST, DELETE"));
         wrong("PATCH", "/a", "405 the allowed methods are PUT, GET, POST, DELETE");
         wrong("POST", "/4", "400 'body' is not an address like 127.0.0.1:9021");
@@ -182,7 +182,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void rpc_takes_a_request_and_answers_with_a_reply() throws CodecException {
+    void rpc_decodes_a_request_and_encodes_its_reply() throws CodecException {
         KvRequest request = new KvRequest(new RequestId(1, 2), new Get(Bytes.EMPTY));
         HttpAnswer answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), Right.ADMINISTER)
                 .join();
@@ -241,7 +241,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void a_stale_read_is_asked_of_this_node_alone() {
+    void stale_read_is_served_by_the_local_node() {
         next = new Done(new Result.Value(Bytes.EMPTY, 7));
         ask("GET", "/v1/kv/a?consistency=stale");
         assertThat(asked).isNull();
@@ -256,7 +256,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void a_watch_tells_what_changed_or_that_it_came_too_late() {
+    void watch_returns_its_changes_or_410() {
         next = new Done(new Result.Changes(List.of(new Result.Change(Bytes.utf8("a"), null, 7)), 8));
         assertThat(text(ask("GET", "/v1/watch?prefix=a&after=5&limit=3&wait=2")))
                 .isEqualTo("200 {\"revision\":8,\"changes\":[{\"key\":\"a\",\"value\":null,\"revision\":7}]}\n");
@@ -271,7 +271,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void parameters_that_mean_nothing_are_refused() {
+    void invalid_parameters_are_rejected() {
         String malformed = "400 {\"error\":\"malformed\",\"message\":\"";
         wrong("PUT", "/v1/kv/a?absent&revision=3", malformed + "use at most one condition");
         wrong("PUT", "/v1/kv/a?session=3", malformed + "session and sequence must be used together");
@@ -321,7 +321,7 @@ class HttpApiTest implements EmptyBackend {
                 .contains("known to have 12 of 5000 entries");
         asked = null;
         assertThat(ask("POST", "/v1/members/1/promote").status())
-                .as("who has a vote")
+                .as("promoting a voter does nothing")
                 .isEqualTo(204);
         assertThat(asked).isNull();
     }
@@ -339,7 +339,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void a_node_is_healthy_while_it_serves_and_ready_while_it_can_be_of_use() {
+    void health_and_readiness_reflect_the_node_state() {
         NodeId leader = NodeId.of(2);
         sample = sample(leader, null, 5_000, 4_990);
         operations("200 ok\n", "200 ready\n");
@@ -359,7 +359,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void metrics_tell_where_the_node_stands_and_how_requests_were_answered() {
+    void metrics_report_the_node_state_and_request_statuses() {
         next = new Done(new Result.Value(null, 0));
         ask("GET", "/v1/kv/a");
         ask("GET", "/v1/kv/b");
@@ -402,7 +402,7 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
-    void what_cannot_be_is_not_asked_of_the_cluster() {
+    void invalid_membership_changes_are_rejected_locally() {
         assertThat(text(api.answer("POST", "/4", Bytes.utf8("127.0.0.1:9022"), Right.ADMINISTER)
                         .join()))
                 .isEqualTo("409 node 2 already has the address 127.0.0.1:9022\n");
@@ -441,7 +441,7 @@ class HttpApiTest implements EmptyBackend {
                         .join()))
                 .isEqualTo("204 ");
         NodeId node = NodeId.of(id);
-        boolean toVote = kind == Kind.ADD_VOTER; // once it has caught up
+        boolean toVote = kind == Kind.ADD_VOTER; // promoted once it has caught up
         AddressBook contacts =
                 address == null ? AddressBook.EMPTY : AddressBook.of(node, new Contact(address, 0, toVote));
         Single change = new Single(toVote ? Kind.ADD_LEARNER : kind, node);
@@ -460,7 +460,7 @@ class HttpApiTest implements EmptyBackend {
 
     private void wrong(String method, String target, String beginning) {
         assertThat(text(ask(method, target))).startsWith(beginning).hasLineCount(1);
-        assertThat(asked).as("nothing was asked of the store").isNull();
+        assertThat(asked).as("no operation reached the store").isNull();
     }
 
     private HttpAnswer ask(String method, String target) {

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Requests as clients and proxies send them, and as RFC 9112 has them understood. */
+/** Checks that requests from clients and proxies are interpreted as RFC 9112 requires. */
 class HttpAsSpokenTest implements EmptyBackend {
     private static final String MET = "HTTP/1.1 ";
 
@@ -49,7 +49,7 @@ class HttpAsSpokenTest implements EmptyBackend {
     }
 
     @Test
-    void an_answer_of_unknown_length_comes_in_chunks_to_who_knows_them() {
+    void streamed_response_is_chunked_only_for_http_1_1() {
         assertThat(say("GET /v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
                 .contains("\r\ntransfer-encoding: chunked\r\n")
                 .doesNotContain("content-length")
@@ -63,11 +63,11 @@ class HttpAsSpokenTest implements EmptyBackend {
     }
 
     @Test
-    void a_plus_in_a_query_is_a_blank() {
+    void plus_in_a_query_is_a_space() {
         say("GET /v1/kv?prefix=a+b%2Bc HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(asked).isEqualTo(new Range(Bytes.utf8("a b+c"), null, 100));
         say("GET /v1/kv/a+b HTTP/1.1\r\nHost: a\r\n\r\n");
-        assertThat(asked).as("not in a path").isEqualTo(new Get(Bytes.utf8("a+b")));
+        assertThat(asked).as("a plus in a path is literal").isEqualTo(new Get(Bytes.utf8("a+b")));
     }
 
     @Test
@@ -81,7 +81,7 @@ class HttpAsSpokenTest implements EmptyBackend {
     }
 
     @Test
-    void a_key_that_no_path_can_end_with_is_a_parameter() {
+    void dot_segment_key_can_be_passed_as_a_parameter() {
         say("GET /v1/kv/?key=.. HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(asked).isEqualTo(new Get(Bytes.utf8("..")));
         say("PUT /v1/kv/?key=%2E HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\nx");
@@ -91,26 +91,26 @@ class HttpAsSpokenTest implements EmptyBackend {
     }
 
     @Test
-    void a_request_names_one_host() {
+    void request_needs_exactly_one_host_header() {
         assertThat(say("GET /a HTTP/1.1\r\n\r\n")).startsWith(MET + "400 ");
         assertThat(say("GET /a HTTP/1.1\r\nHost: a\r\nHost: b\r\n\r\n")).startsWith(MET + "400 ");
         assertThat(say("GET /a HTTP/1.0\r\n\r\n")).startsWith(MET + "200 ");
     }
 
     @Test
-    void a_target_may_name_the_host_as_well() {
+    void absolute_form_target_is_accepted() {
         assertThat(say("GET http://a:9121/v1/kv/colour?consistency=stale HTTP/1.1\r\nHost: a\r\n\r\n"))
                 .startsWith(MET + "200 ");
         say("GET HTTP://a/colour HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(asked).isEqualTo(new Get(Bytes.utf8("/colour")));
         AccessControl access = new AccessControl(Tokens.NONE, Tokens.NONE, true, true);
         assertThat(say(access, "GET http://a/v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
-                .as("what it needs is that of its path")
+                .as("authorization uses the path of the target")
                 .startsWith(MET + "401 ");
     }
 
     @Test
-    void a_body_has_one_end() {
+    void ambiguous_body_length_is_rejected() {
         String chunks = "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n";
         assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\n" + chunks)).startsWith(MET + "204 ");
         assertThat(say("PUT /a HTTP/1.0\r\n" + chunks)).startsWith(MET + "400 ");
@@ -119,7 +119,7 @@ class HttpAsSpokenTest implements EmptyBackend {
     }
 
     @Test
-    void nobody_waits_for_a_client_that_has_left() {
+    void watch_ends_when_its_client_disconnects() {
         EmbeddedChannel channel = channel(Security.NONE.access(new Address("127.0.0.1", 0)));
         channel.writeInbound(bytes("GET /v1/watch?wait=60 HTTP/1.1\r\nHost: a\r\n\r\n"));
         assertThat(watching).isNotNull().isNotDone();
@@ -132,7 +132,7 @@ class HttpAsSpokenTest implements EmptyBackend {
         return say(Security.NONE.access(new Address("127.0.0.1", 0)), request);
     }
 
-    /** What comes back, all of it. */
+    /** Sends a request and returns everything that the server writes. */
     private String say(AccessControl access, String request) {
         EmbeddedChannel channel = channel(access);
         StringBuilder answer = new StringBuilder();

@@ -34,12 +34,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What goes over the wire, byte by byte, before a store that answers when the test says so. */
+/** Tests the HTTP server over raw sockets, with a fake store whose responses the test controls. */
 @Timeout(30)
 class HttpFrontTest implements EmptyBackend {
     private static final int BODY_MAX = 1000;
 
-    /** Long enough for a busy computer. Who waits for the end of one does so on a machine. */
+    /** The timeouts are long enough for a busy computer. Tests that wait for one run on a simulated machine. */
     private static final HttpLimits LIMITS =
             new HttpLimits(4, 256, 512, BODY_MAX, 3 * BODY_MAX, 3, 10, 10, seconds(6), seconds(20), seconds(30));
 
@@ -49,10 +49,10 @@ class HttpFrontTest implements EmptyBackend {
     private final List<Closeable> open = new ArrayList<>();
     private HttpFront front;
 
-    /** Whether the store answers by itself. */
+    /** Whether the fake store responds automatically. */
     private volatile boolean prompt = true;
 
-    /** What it then answers to a read. */
+    /** The value that an automatic response returns for a read. */
     private volatile Bytes value = Bytes.utf8("value");
 
     private static long seconds(long seconds) {
@@ -74,7 +74,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void a_connection_is_kept() throws IOException {
+    void connection_is_kept_alive() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\n\r\nx");
         assertThat(client.answer())
@@ -93,7 +93,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void of_the_old_protocol_one_request_is_taken() throws IOException {
+    void http_1_0_connection_serves_one_request() throws IOException {
         Client client = new Client();
         client.send("GET /a HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
         assertThat(client.answer()).contains("connection: close").endsWith("value");
@@ -101,7 +101,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void what_is_sent_ahead_is_done_and_answered_in_its_order() throws Exception {
+    void pipelined_requests_are_executed_and_answered_in_order() throws Exception {
         prompt = false;
         Client client = new Client();
         client.send("PUT /1 HTTP/1.1\r\nContent-Length: 1\r\n\r\nxGET /2 HTTP/1.1\r\n\r\n"
@@ -109,7 +109,7 @@ class HttpFrontTest implements EmptyBackend {
         Asked first = asked.take();
         assertThat(first.operation()).isEqualTo(new Put(Bytes.utf8("/1"), Bytes.utf8("x")));
         assertThat(asked.poll(100, TimeUnit.MILLISECONDS))
-                .as("nothing is begun before that has ended")
+                .as("the next request waits for the first")
                 .isNull();
         first.outcome().complete(new Outcome.Done(new Result.Written(1)));
         assertThat(client.answer()).startsWith("HTTP/1.1 204 ");
@@ -131,7 +131,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void who_asks_whether_the_body_may_come_is_told() throws IOException {
+    void expect_100_continue_is_supported() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\nExpect: 100-continue\r\n\r\n");
         assertThat(client.head()).startsWith("HTTP/1.1 100 Continue\r\n");
@@ -142,7 +142,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void a_target_is_bytes_that_are_utf8() throws Exception {
+    void request_target_is_decoded_as_utf8() throws Exception {
         prompt = false;
         Client client = new Client();
         client.send("GET /\u00e9?\u20ac HTTP/1.1\r\n\r\n");
@@ -155,7 +155,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void what_is_no_request_is_refused_in_a_line_and_the_connection_ends() throws IOException {
+    void malformed_request_gets_a_one_line_error_and_the_connection_closes() throws IOException {
         refused("nonsense\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request: ");
         refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the request target must begin with a slash");
         refused("GET /a HTTP/2.0\r\n\r\n", "505 HTTP Version Not Supported", "this server supports HTTP/1.1, not HTTP/2.0");
@@ -180,7 +180,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void a_refusal_waits_for_the_answers_before_it() throws Exception {
+    void error_follows_the_responses_to_earlier_requests() throws Exception {
         prompt = false;
         Client client = new Client();
         client.send("GET /1 HTTP/1.1\r\n\r\nnonsense\r\n\r\n");
@@ -190,7 +190,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void who_sends_too_much_gets_to_read_why() throws IOException {
+    void client_that_sends_an_oversized_body_can_still_read_the_error() throws IOException {
         for (String form : new String[] {"Content-Length: 9000000", "Transfer-Encoding: chunked"}) {
             Client client = new Client();
             client.send(
@@ -206,8 +206,8 @@ class HttpFrontTest implements EmptyBackend {
 
     @Test
     @OnMachine
-    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
-    void who_is_too_slow_is_cut_off() throws IOException {
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void slow_and_idle_clients_are_disconnected() throws IOException {
         Client head = new Client();
         Client body = new Client();
         Client idle = new Client();
@@ -225,27 +225,27 @@ class HttpFrontTest implements EmptyBackend {
                 .endsWith("{\"error\":\"too-slow\",\"message\":\"the request took too long to arrive\"}\n");
         idle.send("GET /a HTTP/1.1\r\n\r\n");
         assertThat(idle.answer()).endsWith("value");
-        assertThat(idle.isClosed()).as("after a while, without a word").isTrue();
+        assertThat(idle.isClosed()).as("an idle connection is closed without a response").isTrue();
     }
 
     @Test
     @OnMachine
-    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
-    void who_does_not_take_an_answer_is_cut_off() throws Exception {
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void client_that_does_not_read_its_response_is_disconnected() throws Exception {
         value = Bytes.wrap(new byte[16 << 20]);
         Client client = new Client();
         client.send("GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\n\r\n");
         asked.take();
         assertThat(asked.poll(35, TimeUnit.SECONDS))
-                .as("the next waits until the first is taken")
+                .as("the next request waits until the first response is read")
                 .isNull();
-        assertThat(client.in.readAllBytes().length).as("cut off").isLessThan(16 << 20);
+        assertThat(client.in.readAllBytes().length).as("the response is truncated").isLessThan(16 << 20);
     }
 
     @Test
     @OnMachine
-    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
-    void one_connection_too_many_is_told_so() throws Exception {
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void connection_beyond_the_limit_gets_503() throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             clients.add(new Client());
@@ -268,7 +268,7 @@ class HttpFrontTest implements EmptyBackend {
         fifth.close();
         sixth.close();
         clients.get(0).close();
-        KvNodeFixture.eventually("there is room again", () -> {
+        KvNodeFixture.eventually("a new connection is accepted", () -> {
             try (Client again = new Client()) {
                 again.send("GET /a HTTP/1.1\r\n\r\n");
                 return again.answer().startsWith("HTTP/1.1 200 ");
@@ -277,7 +277,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void all_bodies_together_are_bounded() throws Exception {
+    void total_size_of_pending_bodies_is_limited() throws Exception {
         prompt = false;
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
         for (int i = 0; i < 3; i++) {
@@ -290,7 +290,7 @@ class HttpFrontTest implements EmptyBackend {
         first.forEach(each -> each.outcome().complete(new Outcome.Done(new Result.Written(1))));
         fourth.close();
         prompt = true;
-        KvNodeFixture.eventually("there is room again", () -> {
+        KvNodeFixture.eventually("a new body is accepted", () -> {
             try (Client again = new Client()) {
                 again.send(put);
                 return again.answer().startsWith("HTTP/1.1 204 ");
@@ -299,12 +299,12 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void who_hangs_up_costs_nothing_lasting() throws Exception {
+    void disconnecting_releases_the_connection_and_its_body() throws Exception {
         prompt = false;
         List<Asked> orphans = new ArrayList<>();
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
         for (int i = 0; i < 10; i++) {
-            KvNodeFixture.eventually("the one before is gone", () -> {
+            KvNodeFixture.eventually("the previous connection is released", () -> {
                 try (Client client = new Client()) {
                     client.send(put);
                     Asked here = asked.poll(1, TimeUnit.SECONDS);
@@ -320,7 +320,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void a_mistake_in_the_program_is_told() throws Exception {
+    void internal_error_gets_500() throws Exception {
         prompt = false;
         Client client = new Client();
         client.send("GET /a HTTP/1.1\r\n\r\n");
@@ -329,7 +329,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void answers_under_way_go_out_before_it_stops() throws Exception {
+    void in_flight_responses_are_sent_before_the_server_stops() throws Exception {
         prompt = false;
         Client client = new Client();
         Client idle = new Client();
@@ -344,7 +344,7 @@ class HttpFrontTest implements EmptyBackend {
     }
 
     @Test
-    void the_last_answer_before_it_stops_says_so_and_what_waits_behind_it_is_not_begun() throws Exception {
+    void last_response_before_a_stop_closes_the_connection_and_drops_pipelined_requests() throws Exception {
         prompt = false;
         HttpConnection.Shared shared =
                 new HttpConnection.Shared(new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), LIMITS);
@@ -363,7 +363,7 @@ class HttpFrontTest implements EmptyBackend {
             assertThat(answer.toString(ISO_8859_1).contains("connection: close"))
                     .isEqualTo(stops);
             assertThat(channel.isActive()).isNotEqualTo(stops);
-            assertThat(asked.poll() != null).as("the next is begun").isNotEqualTo(stops);
+            assertThat(asked.poll() != null).as("the next request is started").isNotEqualTo(stops);
             answer.release();
             channel.finishAndReleaseAll();
         }
@@ -381,7 +381,7 @@ class HttpFrontTest implements EmptyBackend {
         return now.outcome();
     }
 
-    /** A socket, and what HTTP one needs to tell answers apart. */
+    /** A socket with just enough HTTP parsing to separate the responses. */
     private final class Client implements Closeable {
         private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), front.port());
         private final OutputStream out = socket.getOutputStream();
@@ -390,7 +390,7 @@ class HttpFrontTest implements EmptyBackend {
         Client() throws IOException {
             open.add(this);
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(60_000); // what never comes fails the test
+            socket.setSoTimeout(60_000); // a missing response fails the test
         }
 
         void send(String text) throws IOException {
@@ -401,7 +401,7 @@ class HttpFrontTest implements EmptyBackend {
             out.write(bytes);
         }
 
-        /** Up to its empty line, in lower case but for the first line. */
+        /** Reads the status line and headers, including the empty line that ends them. */
         String head() throws IOException {
             StringBuilder head = new StringBuilder();
             while (head.indexOf("\r\n\r\n") < 0) {
@@ -410,7 +410,7 @@ class HttpFrontTest implements EmptyBackend {
             return head.toString();
         }
 
-        /** With its body. */
+        /** Reads a whole response, including its body. */
         String answer() throws IOException {
             String head = head();
             int at = head.toLowerCase(Locale.ROOT).indexOf("content-length: ");

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Bytes on a connection that are almost requests, before a store that is always busy. */
+/** Sends corrupted HTTP requests to a server whose store is always busy. */
 class HttpFuzzTest implements EmptyBackend {
     private static final Outcome BUSY = new Outcome.Refused(KvReply.Reason.BUSY);
 
@@ -55,14 +55,14 @@ class HttpFuzzTest implements EmptyBackend {
     }
 
     @Test
-    void requests_are_answered_or_refused() throws Exception {
+    void corrupted_requests_are_served_or_rejected() throws Exception {
         HttpConnection.Shared shared = new HttpConnection.Shared(
                 new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), HttpLimits.DEFAULT);
         new Fuzz("requests over HTTP", CodecException.class, 1 << 23, 64)
                 .run(valid(), Fuzz::unsealed, input -> talk(shared, input));
     }
 
-    /** Throws what it is told if that is a refusal. */
+    /** Sends the input, and throws if the server responds with a 4xx status. */
     private static void talk(HttpConnection.Shared shared, byte[] input) throws CodecException {
         EmbeddedChannel channel =
                 HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));

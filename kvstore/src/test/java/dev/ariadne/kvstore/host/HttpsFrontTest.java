@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port for clients with a certificate, and clients that do not speak as it does. */
+/** Tests the HTTPS client port, including clients that use the wrong protocol. */
 class HttpsFrontTest implements EmptyBackend {
     private final List<String> complaints = new CopyOnWriteArrayList<>();
     private HttpFront front;
@@ -56,7 +56,7 @@ class HttpsFrontTest implements EmptyBackend {
 
     @Test
     @OnMachine
-    void who_speaks_plain_http_is_told_that_this_is_https_and_the_log_now_and_then() throws Exception {
+    void plain_http_gets_an_explanatory_error_and_a_rate_limited_warning() throws Exception {
         for (int i = 0; i < 5; i++) {
             assertThat(say("GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n\r\n"))
                     .startsWith("HTTP/1.1 400 Bad Request\r\n")
@@ -68,15 +68,15 @@ class HttpsFrontTest implements EmptyBackend {
         assertThat(complaints).containsExactly(line);
         Thread.sleep(10_000);
         assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(100_000)))
-                .as("although it has sent much")
+                .as("even after a large request body")
                 .startsWith("HTTP/1.1 400 ")
                 .endsWith("\r\n\r\nthis port speaks HTTPS, not plain HTTP: use https://\n");
         assertThat(complaints).containsExactly(line, line);
-        assertThat(say("\r\n\r\n")).as("this is neither").doesNotContain("HTTP");
+        assertThat(say("\r\n\r\n")).as("the input is neither TLS nor HTTP").doesNotContain("HTTP");
     }
 
     @Test
-    void the_last_answer_ends_with_the_farewell_of_tls() throws Exception {
+    void final_response_ends_with_a_tls_close_notify() throws Exception {
         SSLEngine engine =
                 Access.of(temporary.resolve("ours.pem"), null).tls().createSSLEngine("127.0.0.1", front.port());
         engine.setUseClientMode(true);
@@ -92,11 +92,11 @@ class HttpsFrontTest implements EmptyBackend {
                 .sync();
         client.closeFuture().sync();
         assertThat(tls.sslCloseFuture().await().cause())
-                .as("without it, the answer may have been cut short")
+                .as("without close_notify, the response may have been truncated")
                 .isNull();
     }
 
-    /** What comes back, all of it. */
+    /** Sends a request and returns everything that the server writes. */
     private String say(String request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), front.port())) {
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));

@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is under {@code /v1/}, asked of whole nodes. */
+/** Tests the {@code /v1/} routes on real nodes. */
 class KvNodeApiTest extends KvNodeFixture {
     @Test
-    void a_range_is_the_same_at_every_node_and_a_watch_goes_on_where_it_ended() throws Exception {
+    void range_is_the_same_on_every_node_and_a_watch_continues_after_it() throws Exception {
         startThree();
         for (String key : new String[] {"a1", "a2", "a3", "b"}) {
             assertThat(ask(1, "PUT", "/v1/kv/" + key, key)).isEqualTo("204 ");
@@ -43,18 +43,18 @@ class KvNodeApiTest extends KvNodeFixture {
     }
 
     @Test
-    void a_session_of_the_callers_own_makes_its_retries_take_effect_once() throws Exception {
+    void retries_in_a_caller_managed_session_take_effect_once() throws Exception {
         startThree();
         Matcher opened = Pattern.compile("200 \\{\"session\":(\\d+)}\n").matcher(ask(1, "POST", "/v1/sessions", ""));
         assertThat(opened.matches()).isTrue();
         String call = "/v1/kv/k?session=" + opened.group(1) + "&sequence=";
         assertThat(ask(1, "PUT", call + 1, "first")).isEqualTo("204 ");
         assertThat(ask(2, "PUT", "/v1/kv/k", "other")).isEqualTo("204 ");
-        assertThat(ask(3, "PUT", call + 1, "first")).as("again").isEqualTo("204 ");
+        assertThat(ask(3, "PUT", call + 1, "first")).as("a retry").isEqualTo("204 ");
         assertThat(ask(1, "GET", "/v1/kv/k", "")).isEqualTo("200 other");
         assertThat(ask(2, "PUT", call + 2 + "&revision=0", "x")).startsWith("412 ");
         assertThat(ask(3, "PUT", call + 2 + "&revision=0", "x"))
-                .as("the same answer")
+                .as("a retry gets the same result")
                 .startsWith("412 ");
         assertThat(ask(3, "PUT", call + 1, "first")).startsWith("409 ");
         assertThat(ask(3, "PUT", "/v1/kv/k?session=1&sequence=1", "x")).startsWith("409 ");
@@ -75,7 +75,7 @@ class KvNodeApiTest extends KvNodeFixture {
     }
 
     @Test
-    void a_read_under_a_lease_shows_what_was_acknowledged_whichever_node_is_asked() throws Exception {
+    void lease_read_on_any_node_sees_acknowledged_writes() throws Exception {
         startThree();
         for (int i = 0; i < 20; i++) {
             assertThat(ask(1 + i % 3, "PUT", "/v1/kv/k", "v" + i)).isEqualTo("204 ");
@@ -86,9 +86,9 @@ class KvNodeApiTest extends KvNodeFixture {
 
     @Test
     @OnMachine
-    @Timeout(300) // real seconds, of which a busy computer needs more than the program sees
-    void who_comes_when_too_many_wait_is_told_at_once() throws Exception {
-        start(1); // alone, so that nobody is answered soon
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void request_is_rejected_immediately_when_too_many_are_pending() throws Exception {
+        start(1); // without a majority, so requests stay pending
         List<Socket> crowd = new ArrayList<>();
         try {
             for (int i = 0; i < 1024; i++) {
@@ -97,7 +97,7 @@ class KvNodeApiTest extends KvNodeFixture {
                 crowd.add(waiting);
                 waiting.getOutputStream().write("GET /k HTTP/1.1\r\nHost: n1\r\n\r\n".getBytes(UTF_8));
             }
-            eventually("one more is one too many", () -> {
+            eventually("a further request is rejected", () -> {
                 long start = System.nanoTime();
                 String answer = ask(1, "GET", "/k", "");
                 return answer.equals("503 nothing was done: too many requests are pending\n")

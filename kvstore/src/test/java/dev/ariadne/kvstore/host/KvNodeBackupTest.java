@@ -16,10 +16,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Backups, and clusters that begin with one. */
+/** Backups, and clusters that are restored from them. */
 class KvNodeBackupTest extends KvNodeFixture {
     @Test
-    void a_cluster_begins_with_what_another_one_had() throws Exception {
+    void restored_cluster_has_the_data_of_the_backup() throws Exception {
         startThree();
         for (int i = 0; i < 30; i++) {
             assertThat(ask(1 + i % 3, "PUT", "/v1/kv/k" + i, "v".repeat(10_000)))
@@ -42,7 +42,7 @@ class KvNodeBackupTest extends KvNodeFixture {
         assertThat(second.clusterId()).isNotEqualTo(backup.clusterId());
         assertThat(second.snapshot().index()).isGreaterThan(backup.snapshot().index());
         assertThat(second.state().map().get(Bytes.utf8("k0")))
-                .as("with its revision")
+                .as("the key keeps its revision")
                 .isEqualTo(backup.state().map().get(Bytes.utf8("k0")));
         nodes.remove(1).close();
         start(1);
@@ -50,7 +50,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
-    void nodes_that_were_restored_under_other_names_are_of_other_clusters() throws Exception {
+    void nodes_restored_with_different_names_reject_each_other() throws Exception {
         Path file = smallBackup();
         choose_ports();
         deleteAll(data(1));
@@ -62,7 +62,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
-    void who_hangs_up_in_the_middle_of_a_snapshot_keeps_nobody_from_another() throws Exception {
+    void aborted_snapshot_download_frees_its_slot() throws Exception {
         cluster = cluster.subList(0, 1);
         start(1);
         for (int i = 0; i < 12; i++) {
@@ -80,7 +80,7 @@ class KvNodeBackupTest extends KvNodeFixture {
         for (Socket socket : asking) {
             socket.close();
         }
-        eventually("there is room again", () -> {
+        eventually("a download slot is free again", () -> {
             try {
                 return BackupCall.to(nodes.get(1).clients())
                                 .into(temporary.resolve("backup"))
@@ -95,7 +95,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
-    void nothing_is_restored_where_something_is() throws Exception {
+    void restore_into_a_non_empty_directory_is_rejected() throws Exception {
         Path file = smallBackup();
         assertThatThrownBy(() -> Backup.read(file).restore(1, cluster, "", data(1)))
                 .isInstanceOf(IOException.class)
@@ -103,7 +103,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
-    void a_damaged_backup_is_refused_wherever_the_damage_is() throws Exception {
+    void corruption_anywhere_in_a_backup_is_detected() throws Exception {
         Path file = smallBackup();
         byte[] intact = Files.readAllBytes(file);
         for (int at = 0; at < intact.length; at++) {
@@ -125,7 +125,7 @@ class KvNodeBackupTest extends KvNodeFixture {
                 .satisfies(e -> assertThat(e.getMessage()).contains("damaged").hasLineCount(1));
     }
 
-    /** Of node 1 alone, which is stopped. */
+    /** Takes a backup of a single-node cluster and stops the node. */
     private Path smallBackup() throws Exception {
         cluster = List.of(cluster.get(0));
         start(1);
@@ -153,7 +153,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_that_is_not_there_gives_no_backup() {
+    void backup_from_an_unreachable_node_fails_without_creating_a_file() {
         Address nobody = new Address("127.0.0.1", cluster.get(0).port());
         Path file = temporary.resolve("backup");
         assertThatThrownBy(() -> BackupCall.to(nobody).into(file))

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Whole nodes in one process, on loopback and in a temporary directory. */
+/** Runs real nodes in one process, on loopback and in a temporary directory. */
 @Tag("live")
 @Timeout(60)
-@Execution(ExecutionMode.CONCURRENT) // most of their time they wait for each other
+@Execution(ExecutionMode.CONCURRENT) // the tests mostly wait
 abstract class KvNodeFixture {
-    /** Elections after a fifth of a second; a snapshot now and then. */
+    /** A 200 ms election timeout and frequent snapshots. */
     static final RaftNodeConfig RAFT = electingAfter(20);
 
     RaftNodeConfig raft = RAFT;
@@ -48,7 +48,7 @@ abstract class KvNodeFixture {
     private final HttpClient http = HttpClient.newHttpClient();
     final Map<Integer, KvNode> nodes = new TreeMap<>();
 
-    /** What each node last started has told. */
+    /** The events of each node since its last start. */
     final Map<Integer, Events> events = new TreeMap<>();
 
     List<Address> cluster;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that come and go, and those that should not. */
+/** Adding, moving and removing real nodes, and rejecting nodes that must not join. */
 class KvNodeMembersTest extends KvNodeFixture {
     private static final String NOT_JOINED = "\"joined\":false";
 
@@ -26,7 +26,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void a_fourth_node_joins_and_comes_back() throws Exception {
+    void fourth_node_joins_and_restarts() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
         refuses(joiner(), "node 4 is not a member yet; add it first: curl -L http://127.0.0.1:");
@@ -62,9 +62,9 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void a_first_member_that_lost_its_disk_is_refused_however_it_comes() throws Exception {
+    void initial_member_that_lost_its_disk_is_rejected_with_or_without_join() throws Exception {
         startThree();
-        eventually("all have said who they are", this::allAreKnown);
+        eventually("all incarnations are registered", this::allAreKnown);
         stopAndWipe(3);
         String beginning = data(3) + " is empty, but node 3 has been part of the cluster. The votes and entries";
         refuses(config(3, cluster), beginning);
@@ -72,16 +72,16 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void who_is_removed_learns_of_it_even_if_it_was_away() throws Exception {
+    void removed_node_learns_of_its_removal_again_after_a_restart() throws Exception {
         startThree();
         assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("204 ");
-        eventually("node 3 knows", () -> events.get(3).removed);
+        eventually("node 3 learns of its removal", () -> events.get(3).removed);
         nodes.remove(3).close();
         start(3);
-        eventually("node 3 knows again", () -> events.get(3).removed);
+        eventually("node 3 learns of its removal again", () -> events.get(3).removed);
         nodes.remove(2).close();
         assertThat(ask(1, "DELETE", "/v1/kv/x", ""))
-                .as("two are left, and one is away")
+                .as("one of the two remaining members is down")
                 .startsWith("50");
         start(2);
         nodes.remove(3).close();
@@ -95,13 +95,13 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void a_leader_can_be_removed_and_be_asked_to_hand_over() throws Exception {
+    void leadership_can_be_transferred_and_the_leader_removed() throws Exception {
         startThree();
-        eventually("all have said who they are", this::allAreKnown);
+        eventually("all incarnations are registered", this::allAreKnown);
         assertThat(ask(1, "POST", "/v1/members/2/lead", "")).isEqualTo("204 ");
         eventually("node 2 leads", () -> ask(1, "GET", "/v1/members", "").startsWith("200 {\"leader\":2,"));
         assertThat(ask(2, "DELETE", "/2", "")).isEqualTo("204 ");
-        eventually("node 2 knows", () -> events.get(2).removed);
+        eventually("node 2 learns of its removal", () -> events.get(2).removed);
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
     }
 
@@ -117,11 +117,11 @@ class KvNodeMembersTest extends KvNodeFixture {
         eventually(
                 "it has caught up",
                 () -> ask(1, "POST", "/v1/members/4/promote", "").equals("204 "));
-        eventually("node 1 knows", () -> ask(1, "GET", "/v1/members", "").contains("{\"id\":4,\"role\":\"voter\""));
+        eventually("node 1 applies the promotion", () -> ask(1, "GET", "/v1/members", "").contains("{\"id\":4,\"role\":\"voter\""));
     }
 
     @Test
-    void a_learner_that_is_not_there_gets_no_vote_whichever_node_is_asked() throws Exception {
+    void unreachable_learner_cannot_be_promoted_through_any_node() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/v1/members/4?learner", four.get(3).toString()))
                 .isEqualTo("204 ");
@@ -135,7 +135,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_joins_nobody_elses_cluster() throws Exception {
+    void join_fails_without_a_reachable_member_or_with_the_wrong_address() throws Exception {
         startThree();
         refuses(joining(4, four.subList(3, 4)), "node 4 cannot join: no member responded; ");
         Address there = new Address("127.0.0.1", 0);
@@ -147,9 +147,9 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     @Test
-    void a_member_moves_with_the_cluster_it_was_begun_with() throws Exception {
+    void member_moves_to_a_new_address_without_changing_its_cluster_setting() throws Exception {
         startThree();
-        eventually("all have said who they are", this::allAreKnown);
+        eventually("all incarnations are registered", this::allAreKnown);
         nodes.remove(3).close();
         assertThat(ask(1, "POST", "/3", four.get(3).toString())).isEqualTo("204 ");
         Address anywhere = new Address("127.0.0.1", 0);

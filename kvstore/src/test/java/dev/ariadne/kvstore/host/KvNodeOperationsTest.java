@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.Test;
 
-/** What those who look after nodes see of real ones, and how they are stopped. */
+/** Monitoring, limits and graceful shutdown of real nodes. */
 class KvNodeOperationsTest extends KvNodeFixture {
     private static final Pattern LEADER = Pattern.compile("\"leader\":(\\d)");
 
     @Test
-    void a_node_tells_how_it_does() throws Exception {
+    void node_reports_health_readiness_and_metrics() throws Exception {
         startThree();
         for (int i = 0; i < 25; i++) {
             assertThat(ask(1, "PUT", "/v1/kv/k" + i, "v")).isEqualTo("204 ");
@@ -58,12 +58,12 @@ class KvNodeOperationsTest extends KvNodeFixture {
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         nodes.remove(2).close();
         nodes.remove(3).close();
-        eventually("it knows", () -> ask(1, "GET", "/ready", "").startsWith("503 "));
+        eventually("node 1 is not ready", () -> ask(1, "GET", "/ready", "").startsWith("503 "));
         assertThat(ask(1, "GET", "/health", "")).isEqualTo("200 ok\n");
     }
 
     @Test
-    void a_leader_that_is_shut_down_has_handed_over_before() throws Exception {
+    void leader_transfers_leadership_when_it_shuts_down() throws Exception {
         raft = electingAfter(200);
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
@@ -72,16 +72,16 @@ class KvNodeOperationsTest extends KvNodeFixture {
         nodes.remove(old).shutdown();
         long start = System.nanoTime();
         int next = old % 3 + 1;
-        eventually("another one leads", () -> leader(next) != old);
+        eventually("another node is the leader", () -> leader(next) != old);
         assertThat(System.nanoTime() - start)
-                .as("nobody waits for an election timeout")
+                .as("the transfer does not wait for an election timeout")
                 .isLessThan(raft.electionTicks() * raft.tickNanos());
         assertThat(term(next)).isGreaterThan(term);
         assertThat(ask(next, "PUT", "/v1/kv/k", "w")).isEqualTo("204 ");
     }
 
     @Test
-    void what_is_under_way_when_a_leader_is_shut_down_is_answered() throws Exception {
+    void in_flight_requests_complete_when_the_leader_shuts_down() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         int old = leader(1);
@@ -111,7 +111,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
     }
 
     @Test
-    void a_log_does_not_grow_for_a_node_that_is_down() throws Exception {
+    void log_is_compacted_even_while_a_follower_is_down() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         nodes.remove(3).close();
@@ -132,7 +132,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_keeps_to_the_limits_it_is_given() throws Exception {
+    void node_enforces_the_configured_body_limit() throws Exception {
         cluster = cluster.subList(0, 1);
         start(limited(1_000, 1, 1));
         assertThat(ask(1, "PUT", "/v1/kv/k", "x".repeat(1_000))).isEqualTo("204 ");
@@ -140,15 +140,15 @@ class KvNodeOperationsTest extends KvNodeFixture {
     }
 
     @Test
-    void one_operation_too_many_is_refused_at_once() throws Exception {
-        start(limited(1_000, 1, 10)); // and no other node, so that an operation lasts until its time is up
+    void operation_beyond_the_limit_is_rejected_immediately() throws Exception {
+        start(limited(1_000, 1, 10)); // without a majority, an operation lasts until it times out
         assertThat(askedTwice("PUT", "/v1/kv/k"))
                 .allMatch(answer -> answer.startsWith("503 "))
                 .areExactly(1, saying("nothing was done: too many requests are pending"));
     }
 
     @Test
-    void one_watch_too_many_is_refused_at_once() throws Exception {
+    void watch_beyond_the_limit_is_rejected_immediately() throws Exception {
         cluster = cluster.subList(0, 1);
         start(limited(1_000, 10, 1));
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
@@ -157,7 +157,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
                 .areExactly(1, saying("too many requests are pending"))
                 .areExactly(1, saying("200 "));
         assertThat(ask(1, "GET", nothing.replace("wait=2", "wait=0"), ""))
-                .as("there is room again")
+                .as("the watch slot is free again")
                 .startsWith("200 ");
     }
 
@@ -165,7 +165,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
         return new Condition<>(answer -> answer.contains(words), words);
     }
 
-    /** The answers to the same request, sent twice at the same time. */
+    /** Sends the same request twice concurrently and returns both responses. */
     private List<String> askedTwice(String method, String target) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://" + nodes.get(1).clients() + target))
@@ -208,7 +208,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_alone_is_shut_down_at_once() throws Exception {
+    void single_node_shuts_down_immediately() throws Exception {
         cluster = cluster.subList(0, 1);
         start(1);
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whole nodes and their HTTP interface. */
+/** Tests real nodes through their HTTP API. */
 class KvNodeTest extends KvNodeFixture {
     @Test
     void any_node_serves_everything() throws Exception {
@@ -43,7 +43,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void what_was_answered_survives_restarts_and_snapshots() throws Exception {
+    void acknowledged_writes_survive_restarts_and_snapshots() throws Exception {
         startThree();
         for (int i = 0; i < 60; i++) {
             assertThat(ask(1 + i % 3, "PUT", "/key" + i, "v" + i)).isEqualTo("204 ");
@@ -61,7 +61,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void without_a_majority_nothing_is_promised() throws Exception {
+    void write_is_not_acknowledged_without_a_majority() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
         nodes.remove(2).close();
@@ -83,7 +83,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void a_body_that_is_too_long_is_refused() throws Exception {
+    void oversized_body_is_rejected() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/key", "x".repeat((1 << 20) + 1)))
                 .isEqualTo("400 a value of 1048577 bytes exceeds 1048576\n");
@@ -94,7 +94,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void ports_in_use_are_refused() throws Exception {
+    void port_in_use_is_reported() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Address address = new Address("127.0.0.1", taken.getLocalPort());
             refuses(config(1, List.of(address)), "cannot listen at " + address + " for other nodes: ");
@@ -102,11 +102,11 @@ class KvNodeTest extends KvNodeFixture {
         }
         start(1);
         nodes.remove(1).close();
-        assertThat(data(1)).as("a refusal leaves no lock behind").isDirectory();
+        assertThat(data(1)).as("a failed start leaves no lock behind").isDirectory();
     }
 
     @Test
-    void a_directory_that_is_no_nodes_is_refused() throws Exception {
+    void path_that_is_not_a_data_directory_is_rejected() throws Exception {
         Files.writeString(data(1), "a file");
         refuses(config(1, cluster), "cannot open directory " + data(1) + ": ");
         Files.delete(data(1));
@@ -116,7 +116,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void the_directory_of_another_node_is_refused() throws Exception {
+    void directory_of_another_node_or_cluster_is_rejected() throws Exception {
         startAndStop();
         Files.move(data(1), data(2));
         refuses(config(2, cluster), data(2) + " belongs to node 1, not 2");
@@ -131,7 +131,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void a_directory_in_use_is_refused() throws Exception {
+    void directory_in_use_is_rejected() throws Exception {
         start(1);
         Address elsewhere = new Address("127.0.0.1", 0);
         KvNodeConfig twice = new KvNodeConfig(
@@ -140,7 +140,7 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void a_damaged_log_is_refused() throws Exception {
+    void corrupt_log_is_rejected() throws Exception {
         startAndStop();
         Path log = data(1).resolve("wal-0000000000000001");
         byte[] bytes = Files.readAllBytes(log);

@@ -6,9 +6,11 @@ import dev.ariadne.raft.host.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A cluster was begun with the addresses of an earlier one, and one machine still has its directory of then. */
+/**
+ * A new cluster reuses the addresses of an earlier one, and one node still has its directory from the earlier cluster.
+ */
 class LaterClusterTest extends KvNodeFixture {
-    /** Nodes 1 and 2 are of a new cluster then, and node 3 is down with a log of the earlier one. */
+    /** Afterwards, nodes 1 and 2 form a new cluster, and node 3 is down with a log of the earlier cluster. */
     private void beginAgainWithoutThree() throws Exception {
         startThree();
         eventually(
@@ -26,7 +28,7 @@ class LaterClusterTest extends KvNodeFixture {
     }
 
     @Test
-    void nobody_ends_because_of_a_node_of_the_earlier_one_that_came_up_when_the_others_were_down() throws Exception {
+    void cluster_survives_a_node_of_the_earlier_cluster_that_started_while_it_was_down() throws Exception {
         beginAgainWithoutThree();
         assertThat(ask(1, "PUT", "/new", "v")).isEqualTo("204 ");
         nodes.remove(1).close();
@@ -50,7 +52,7 @@ class LaterClusterTest extends KvNodeFixture {
     }
 
     @Test
-    void neither_does_a_leader_that_joined_the_later_one_under_an_id_that_the_earlier_one_did_not_have()
+    void leader_with_an_id_unknown_to_the_earlier_cluster_also_survives_its_node()
             throws Exception {
         beginAgainWithoutThree();
         Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class MembershipWatchTest {
     @Test
-    void an_eye_that_fails_is_a_failure_of_the_node() throws Exception {
+    void failure_of_the_monitor_thread_fails_the_node() throws Exception {
         CompletableFuture<String> failure = new CompletableFuture<>();
         MembershipWatch watch = new MembershipWatch(
                 new Identity(77, new NodeId(1), 5),
                 Wire.PLAIN,
                 () -> {
-                    throw new NoClassDefFoundError("of which no file could be opened");
+                    throw new NoClassDefFoundError("simulated class loading failure");
                 },
                 operation -> {},
                 () -> {},

@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A node whose disk holds less than it has promised says so, and does not take part. */
+/** A node whose disk lacks data that it has acknowledged reports this and refuses to start. */
 class OldDiskTest extends KvNodeFixture {
     @Test
-    void an_old_copy_of_a_directory_is_refused_and_the_others_go_on() throws Exception {
-        raft = electingAfter(200); // who leads has promised the others nothing
+    void old_copy_of_a_directory_is_rejected_and_the_cluster_continues() throws Exception {
+        raft = electingAfter(200); // keeps the leader stable; a leader sends no acknowledgements
         startThree();
         assertThat(ask(1, "PUT", "/k", "v")).startsWith("204");
         int node = follower();
@@ -29,7 +29,7 @@ class OldDiskTest extends KvNodeFixture {
         start(node);
         int leader = ask(3, "GET", "/v1/members", "").contains("\"leader\":3,") ? 3 : 3 - node;
         int third = 6 - node - leader;
-        nodes.remove(third).close(); // so that nothing is committed without the node
+        nodes.remove(third).close(); // so that every commit needs this node
         for (int i = 0; i < 5; i++) {
             assertThat(ask(node, "PUT", "/k" + i, "v")).startsWith("204");
             assertThat(ask(node, "GET", "/k" + i, "")).isEqualTo("200 v");
@@ -42,7 +42,7 @@ class OldDiskTest extends KvNodeFixture {
     }
 
     @Test
-    void that_of_a_leader_is_refused_as_well_even_if_the_others_were_restarted_since() throws Exception {
+    void old_copy_of_the_leaders_directory_is_rejected_even_after_its_peers_restarted() throws Exception {
         raft = electingAfter(200);
         startThree();
         eventually(
@@ -55,7 +55,7 @@ class OldDiskTest extends KvNodeFixture {
                 .orElseThrow();
         Path copy = temporary.resolve("copy");
         copy(data(leader), copy);
-        for (int i = 0; i < 30; i++) { // which takes longer than a tick
+        for (int i = 0; i < 30; i++) { // takes longer than a tick
             assertThat(ask(leader, "PUT", "/k" + i, "v")).isEqualTo("204 ");
         }
         for (int id = 1; id <= 3; id++) {
@@ -68,7 +68,7 @@ class OldDiskTest extends KvNodeFixture {
     }
 
     @Test
-    void a_log_that_lacks_its_last_records_is_refused_without_the_others() throws Exception {
+    void truncated_log_is_detected_without_any_peer() throws Exception {
         cluster = List.of(cluster.get(0));
         start(1);
         Path log = data(1).resolve("wal-0000000000000001");
@@ -85,7 +85,7 @@ class OldDiskTest extends KvNodeFixture {
         return members.contains("\"leader\":1,") ? 2 : 1;
     }
 
-    /** What was written, without the zeros behind it. */
+    /** Returns the log without its preallocated zeros. */
     private static byte[] withoutRoom(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] == 0) {

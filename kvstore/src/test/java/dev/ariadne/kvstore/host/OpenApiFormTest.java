@@ -15,7 +15,9 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The description is one that programs can read; that it says what there is, {@link OpenApiTest} sees to. */
+/**
+ * Checks that the OpenAPI specification is well-formed. {@link OpenApiTest} checks that it matches the implementation.
+ */
 class OpenApiFormTest {
     private static final List<String> METHODS = List.of("get", "put", "post", "delete");
 
@@ -32,11 +34,11 @@ class OpenApiFormTest {
     }
 
     @Test
-    void every_value_is_there_and_every_reference_leads_somewhere() {
+    void every_property_has_a_value_and_every_reference_resolves() {
         check("#", page);
     }
 
-    /** A comma in a text without quotes makes another property of what follows, which then has no value. */
+    /** In a YAML flow mapping, a comma in unquoted text starts another property, which then has no value. */
     private void check(String at, @Nullable Object node) {
         assertThat(node).as(at).isNotNull();
         if (node instanceof Map<?, ?> map) {
@@ -61,7 +63,7 @@ class OpenApiFormTest {
     }
 
     @Test
-    void every_request_says_what_may_come_back() {
+    void every_operation_documents_its_responses() {
         map(page, "paths").forEach((path, methods) -> {
             for (String method : METHODS) {
                 if (((Map<?, ?>) methods).get(method) instanceof Map<?, ?> described) {

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The description names what there is: every path, every method and every parameter, and no others. */
+/** Checks that the OpenAPI specification lists exactly the paths, methods and parameters that the server implements. */
 class OpenApiTest implements EmptyBackend {
     private static final Path PAGE = Path.of("../docs/openapi.yaml");
     private static final Pattern PATH = Pattern.compile("  (/.*):");
@@ -30,7 +30,7 @@ class OpenApiTest implements EmptyBackend {
 
     private final HttpApi api = new HttpApi(this);
 
-    /** By path and method the parameters of a query. */
+    /** The documented query parameters, by path and method. */
     private final Map<String, Map<String, TreeSet<String>>> described = new TreeMap<>();
 
     private void read() throws IOException {
@@ -77,7 +77,7 @@ class OpenApiTest implements EmptyBackend {
         TreeSet<String> all = new TreeSet<>();
         described.values().forEach(methods -> methods.values().forEach(all::addAll));
         assertThat(all).contains("absent", "wait").hasSizeGreaterThanOrEqualTo(10);
-        described.keySet().removeIf(path -> !path.startsWith("/v1/")); // who probes a node may send what it likes
+        described.keySet().removeIf(path -> !path.startsWith("/v1/")); // the monitoring routes ignore parameters
         described.forEach((path, methods) -> methods.forEach((method, parameters) -> {
             for (String name : all) {
                 HttpAnswer answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, Right.ADMINISTER)

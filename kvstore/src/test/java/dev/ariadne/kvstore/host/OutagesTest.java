@@ -27,9 +27,9 @@ class OutagesTest implements Outages.Listener {
     private long now;
 
     @Test
-    void a_member_that_does_not_answer_its_leader_is_told_once_and_again_when_it_does() {
+    void silent_member_is_reported_once_and_again_when_it_recovers() {
         look(15, leads(false));
-        assertThat(told).as("an answer may be on its way").isEmpty();
+        assertThat(told).as("a response may still be in flight").isEmpty();
         look(600, leads(false));
         assertThat(told).containsExactly("2 does not answer: node 2 is refused");
         look(10, leads(true));
@@ -37,7 +37,7 @@ class OutagesTest implements Outages.Listener {
     }
 
     @Test
-    void a_member_that_answers_now_and_then_is_no_outage() {
+    void member_that_responds_intermittently_is_not_reported() {
         for (int i = 0; i < 100; i++) {
             look(9, leads(false));
             look(1, leads(true));
@@ -46,9 +46,9 @@ class OutagesTest implements Outages.Listener {
     }
 
     @Test
-    void a_node_without_a_leader_says_whom_it_cannot_reach_and_repeats_it() {
+    void node_without_a_leader_repeatedly_reports_the_unreachable_voters() {
         look(39, follows(null));
-        assertThat(told).as("elections take their time").isEmpty();
+        assertThat(told).as("an election may still be in progress").isEmpty();
         look(700, follows(null));
         assertThat(told)
                 .containsExactly("no leader for 4: [node 2 is refused]", "no leader for 64: [node 2 is refused]");
@@ -58,7 +58,7 @@ class OutagesTest implements Outages.Listener {
     }
 
     @Test
-    void a_node_that_was_paused_accuses_nobody() {
+    void paused_node_does_not_report_its_peers_as_silent() {
         look(5, leads(false));
         now += 100 * RAFT.tickNanos();
         look(5, leads(false));

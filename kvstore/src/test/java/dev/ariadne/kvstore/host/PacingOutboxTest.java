@@ -49,14 +49,14 @@ class PacingOutboxTest {
     }
 
     @Test
-    void entries_that_come_an_interval_apart_do_not_wait() {
+    void entries_that_are_an_interval_apart_are_not_delayed() {
         now = PacingOutbox.INTERVAL_NANOS;
         out.send(append(3, 2, 2));
         assertThat(sent).containsExactly(append(3, 2, 2));
     }
 
     @Test
-    void who_overtakes_the_other_changes_places_with_it() {
+    void follower_that_overtakes_the_fastest_one_takes_its_place() {
         out.send(append(3, 3, 3));
         acknowledge(3, 2);
         acknowledge(2, 2);
@@ -66,7 +66,7 @@ class PacingOutboxTest {
     }
 
     @Test
-    void entries_that_are_sent_again_are_not_joined_to_later_ones() {
+    void retransmitted_entries_are_not_merged_with_later_ones() {
         out.send(append(3, 2, 4));
         out.send(append(3, 2, 2));
         now = out.nextWake();
@@ -84,7 +84,7 @@ class PacingOutboxTest {
     }
 
     @Test
-    void a_read_on_the_follower_does_not_wait_for_the_interval() {
+    void read_index_response_releases_the_delayed_entries() {
         Message answer = new Message.ReadIndexResponse(LEADER, NodeId.of(3), TERM, 2, Bytes.EMPTY);
         out.send(append(3, 2, 2));
         out.send(answer);
@@ -92,14 +92,14 @@ class PacingOutboxTest {
     }
 
     @Test
-    void a_large_message_neither_waits_nor_grows() {
+    void large_message_is_neither_delayed_nor_merged() {
         out.send(append(3, 2, 2));
         out.send(append(3, 3, 100));
         assertThat(sent).containsExactly(append(3, 2, 2), append(3, 3, 100));
     }
 
     @Test
-    void nothing_is_lost_when_the_members_change() {
+    void membership_change_releases_the_delayed_entries() {
         out.send(append(3, 2, 2));
         out.follow(LEADER, TERM, Configuration.of(1, 2));
         assertThat(sent).containsExactly(append(3, 2, 2));

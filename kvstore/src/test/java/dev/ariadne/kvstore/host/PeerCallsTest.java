@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls to a server that does what the test says, byte by byte. */
+/** Calls a scripted server on a raw socket. */
 @Timeout(30)
 class PeerCallsTest {
     private static final NodeId PEER = NodeId.of(2);
@@ -67,7 +67,7 @@ class PeerCallsTest {
     }
 
     @Test
-    void a_connection_serves_one_call_after_the_other() throws Exception {
+    void idle_connection_is_reused_for_the_next_call() throws Exception {
         KvRequest first = request();
         CompletableFuture<KvReply> firstReply = calls.callAsync(PEER, first, LONG);
         try (Socket peer = server.accept()) {
@@ -81,25 +81,25 @@ class PeerCallsTest {
             CompletableFuture<KvReply> thirdReply = calls.callAsync(PEER, third, LONG);
             try (Socket another = server.accept()) {
                 assertThat(receive(another))
-                        .as("on another one, since that is busy")
+                        .as("on a new connection, because the first is busy")
                         .isEqualTo(third);
                 answer(another, "200 OK", KvCodec.encode(new KvReply.Unknown(third.id())));
                 assertThat(thirdReply.get()).isEqualTo(new KvReply.Unknown(third.id()));
             }
             answer(peer, "401 Unauthorized", Bytes.EMPTY);
-            assertThat(secondReply.get()).as("not let in").isInstanceOf(KvReply.Refused.class);
+            assertThat(secondReply.get()).as("a 401 means that the request had no effect").isInstanceOf(KvReply.Refused.class);
         }
     }
 
     @Test
-    void what_certainly_never_left_is_refused() throws Exception {
+    void request_that_was_never_sent_is_refused() throws Exception {
         assertThat(calls.callAsync(NodeId.of(3), request(), LONG).get()).isInstanceOf(KvReply.Refused.class);
         server.close();
         assertThat(calls.callAsync(PEER, request(), LONG).get()).isInstanceOf(KvReply.Refused.class);
     }
 
     @Test
-    void what_may_have_arrived_is_not_known_and_not_sent_again() throws Exception {
+    void request_that_may_have_arrived_ends_unknown_and_is_not_retried() throws Exception {
         for (String end : new String[] {"hangs up", "answers nonsense", "says it failed", "says nothing"}) {
             KvRequest request = request();
             CompletableFuture<KvReply> reply =
@@ -115,7 +115,7 @@ class PeerCallsTest {
                 assertThat(reply.get()).as(end).isEqualTo(new KvReply.Unknown(request.id()));
                 if (end.equals("says nothing")) {
                     assertThat(peer.getInputStream().read())
-                            .as("it is hung up on")
+                            .as("the client closes the connection")
                             .isNegative();
                 }
             }
@@ -124,7 +124,7 @@ class PeerCallsTest {
     }
 
     @Test
-    void who_hangs_up_before_the_connection_is_secure_has_got_nothing_and_is_complained_of() throws Exception {
+    void failed_tls_handshake_refuses_the_request_and_is_logged_once() throws Exception {
         List<String> complaints = new CopyOnWriteArrayList<>();
         Address address = new Address("127.0.0.1", server.getLocalPort());
         PeerCalls secure =
@@ -138,7 +138,7 @@ class PeerCallsTest {
     }
 
     @Test
-    void what_was_to_go_over_a_connection_that_ended_at_once_is_refused() throws Exception {
+    void request_is_refused_if_its_connection_closes_immediately() throws Exception {
         Address address = new Address("127.0.0.1", server.getLocalPort());
         EventLoopGroup held = new HeldUp();
         PeerCalls secure = new PeerCalls(held, id -> address, new Access(SSLContext.getDefault(), null), line -> {});
@@ -154,7 +154,7 @@ class PeerCallsTest {
         held.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** Holds up whoever connects until the connection has ended, as a busy machine may. */
+    /** Delays the connecting thread until the connection has closed, as can happen on a busy computer. */
     private static final class HeldUp extends MultiThreadIoEventLoopGroup {
         HeldUp() {
             super(1, Sockets.BEST.handlers());
@@ -170,7 +170,7 @@ class PeerCallsTest {
                     registered.addListener(done -> setSuccess());
                     channel.closeFuture().awaitUninterruptibly();
                     while (channel.pipeline().get(SslHandler.class) != null) {
-                        Thread.onSpinWait(); // its handlers leave it right after
+                        Thread.onSpinWait(); // Netty removes the handlers shortly after closing
                     }
                     return this;
                 }

@@ -14,52 +14,52 @@ import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The test is both the event loop above the handler and the sockets below it. */
+/** The test acts as both the event loop above the handler and the I/O handler below it. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PollingHandlerTest implements IoHandler, IoHandlerContext {
-    /** For which every wait is short. */
+    /** The polling time is an hour, so every wait counts as short. */
     private final PollingHandler handler =
             new PollingHandler(this, new Polling(Duration.ofHours(1).toNanos()));
 
-    private final List<String> story = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private boolean hasTask;
 
-    /** What happens in the third call of the sockets, or in one that blocks; returns how many events that is. */
+    /** Runs in the third call of the I/O handler, or in a blocking call, and returns the number of I/O events. */
     private IntSupplier arrival = this::task;
 
     @Test
-    void a_task_wakes_a_loop_that_sleeps() {
+    void task_wakes_a_sleeping_loop() {
         handler.run(this);
-        assertThat(story).containsExactly("sleep", "wakeup");
+        assertThat(calls).containsExactly("sleep", "wakeup");
     }
 
     @Test
-    void a_loop_that_polls_sees_a_task_by_itself() {
+    void polling_loop_sees_a_task_without_a_wakeup() {
         becomeBusy();
         assertThat(handler.run(this)).isZero();
-        assertThat(story).containsExactly("look", "look", "look");
+        assertThat(calls).containsExactly("look", "look", "look");
     }
 
     @Test
-    void and_what_comes_on_a_socket() {
+    void polling_loop_sees_socket_events() {
         becomeBusy();
         arrival = () -> 2;
         assertThat(handler.run(this)).isEqualTo(2);
-        assertThat(story).containsExactly("look", "look", "look");
+        assertThat(calls).containsExactly("look", "look", "look");
     }
 
     @Test
-    void tasks_do_not_keep_it_from_its_sockets() {
+    void pending_tasks_do_not_starve_the_sockets() {
         becomeBusy();
         hasTask = true;
         handler.run(this);
-        assertThat(story).containsExactly("look");
+        assertThat(calls).containsExactly("look");
     }
 
     private void becomeBusy() {
         for (int i = 0; i < 100; i++) {
             handler.run(this);
-            story.clear();
+            calls.clear();
             hasTask = false;
         }
     }
@@ -73,13 +73,13 @@ class PollingHandlerTest implements IoHandler, IoHandlerContext {
     @Override
     public int run(IoHandlerContext context) {
         boolean blocks = context.canBlock();
-        story.add(blocks ? "sleep" : "look");
-        return blocks || story.size() == 3 ? arrival.getAsInt() : 0;
+        calls.add(blocks ? "sleep" : "look");
+        return blocks || calls.size() == 3 ? arrival.getAsInt() : 0;
     }
 
     @Override
     public void wakeup() {
-        story.add("wakeup");
+        calls.add("wakeup");
     }
 
     @Override

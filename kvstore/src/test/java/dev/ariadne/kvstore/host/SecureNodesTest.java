@@ -40,7 +40,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes with everything that protects them, and those against whom it does. */
+/** Tests nodes with TLS and authentication, against both valid and invalid credentials. */
 class SecureNodesTest extends KvNodeFixture {
     private static final String USER = "0123456789abcdef-user";
     private static final String ADMIN = "0123456789abcdef-admin";
@@ -119,7 +119,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void who_shows_what_is_asked_for_is_served_by_every_node() throws Exception {
+    void client_with_valid_credentials_is_served_by_every_node() throws Exception {
         startAll();
         everything_works();
         assertThat(ask(token(ADMIN), 2, "POST", "/v1/members/1/lead", "")).isEqualTo("204 ");
@@ -133,11 +133,11 @@ class SecureNodesTest extends KvNodeFixture {
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
         denied("403: .*requires an administrator's token.*", () -> client.execute(new TransferLeadership(NodeId.of(1))));
-        assertThat(client.execute(new Get(key))).as("it goes on").isInstanceOf(Done.class);
+        assertThat(client.execute(new Get(key))).as("the client is still usable").isInstanceOf(Done.class);
     }
 
     @Test
-    void a_client_that_is_not_let_in_is_told_why_at_once() throws Exception {
+    void client_with_invalid_credentials_fails_immediately_with_the_reason() throws Exception {
         startAll();
         Map<NodeId, Address> servers = new TreeMap<>();
         nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
@@ -159,7 +159,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void batches_find_the_leader_past_a_node_that_is_down_and_need_the_token() throws Exception {
+    void batches_find_the_leader_despite_a_stopped_node_and_require_the_token() throws Exception {
         startAll();
         Map<NodeId, Address> servers = new TreeMap<>();
         nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
@@ -189,7 +189,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_that_joins_without_the_right_token_is_told_why() throws Exception {
+    void joining_with_the_wrong_token_fails_with_the_reason() throws Exception {
         Security withToken = Security.of(files(null, null, null, temporary.resolve("tokens"), false));
         for (int id = 1; id <= 3; id++) {
             start(secured(config(id, cluster), withToken));
@@ -225,11 +225,11 @@ class SecureNodesTest extends KvNodeFixture {
         addFour();
         everything_works();
         assertThat(ask(token(ADMIN), 4, "DELETE", "/v1/members/4", "")).isEqualTo("204 ");
-        eventually("it learns of that", () -> events.get(4).removed);
+        eventually("node 4 learns of its removal", () -> events.get(4).removed);
     }
 
     @Test
-    void who_does_not_is_told_what_is_missing() throws Exception {
+    void request_without_valid_credentials_gets_an_error_that_names_the_cause() throws Exception {
         startAll();
         String needed = "401 a token is required: Authorization: Bearer TOKEN\n";
         String unknown = "401 invalid bearer token\n";
@@ -248,7 +248,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void a_certificate_is_as_good_as_a_token() throws Exception {
+    void client_certificate_replaces_a_token() throws Exception {
         startAll();
         Access alice = new Access(ours.context(ours.sign("alice")), null);
         assertThat(ask(alice, 1, "PUT", "/key", "v")).isEqualTo("204 ");
@@ -273,7 +273,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void a_node_with_another_certificate_is_none_of_the_cluster() throws Exception {
+    void node_with_an_invalid_peer_certificate_is_rejected() throws Exception {
         for (Signed bad : List.of(theirs.sign("node-3"), ours.signExpired("node-3"), ours.sign("node-2"))) {
             start(secured(1, ours.sign("node-1")));
             start(secured(2, ours.sign("node-2")));
@@ -293,7 +293,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void who_cannot_trust_its_leader_is_not_ready_and_names_the_certificate_and_the_address_it_lacks()
+    void node_that_cannot_verify_its_leader_is_not_ready_and_names_the_certificate_and_address()
             throws Exception {
         start(secured(config(1, cluster), security(ours.sign("node-1"), ours.signForElsewhere("store"), ours)));
         start(secured(2, ours.sign("node-2")));
@@ -319,7 +319,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void a_leader_whose_certificate_has_its_name_needs_no_address_for_requests_and_newcomers() throws Exception {
+    void leader_certificate_with_the_node_name_needs_no_address_for_forwarding_and_joining() throws Exception {
         start(secured(1, ours.signForElsewhere("node-1")));
         start(secured(2, ours.sign("node-2")));
         start(secured(3, ours.sign("node-3")));
@@ -333,7 +333,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void the_name_counts_only_for_the_node_that_is_asked_and_from_the_authority_of_the_cluster() throws Exception {
+    void node_name_is_accepted_only_for_the_contacted_node_and_from_the_cluster_ca() throws Exception {
         assertThat(askNodeOne(ours.signForElsewhere("node-1"), ours)).isEqualTo("200 ok\n");
         assertThatThrownBy(() -> askNodeOne(ours.signForElsewhere("node-2"), ours))
                 .hasMessageContaining("No subject alternative names matching");
@@ -344,7 +344,7 @@ class SecureNodesTest extends KvNodeFixture {
         assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours)).hasMessageContaining("was rejected: PKIX");
     }
 
-    /** Asks as node 3 does, which takes an authority's word for what nodes show to clients. */
+    /** Sends a request to node 1 with the TLS settings of node 3, which trusts the given CA for HTTPS certificates. */
     private String askNodeOne(Signed shown, TestAuthority believed) throws Exception {
         Signed three = ours.sign("node-3");
         start(secured(1, shown));
@@ -365,13 +365,13 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void crowds_and_long_heads_keep_nobody_out() throws Exception {
+    void slow_connections_and_oversized_headers_do_not_block_other_clients() throws Exception {
         startAll();
         List<Socket> crowd = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             for (Address door : List.of(cluster.get(0), nodes.get(1).clients())) {
                 Socket slow = new Socket(InetAddress.getLoopbackAddress(), door.port());
-                slow.getOutputStream().write(new byte[] {22, 3, 1, 2}); // the beginning of a handshake
+                slow.getOutputStream().write(new byte[] {22, 3, 1, 2}); // the start of a TLS handshake
                 crowd.add(slow);
             }
         }
@@ -385,7 +385,7 @@ class SecureNodesTest extends KvNodeFixture {
             assertThat(new String(tls.getInputStream().readNBytes(12), UTF_8)).isEqualTo("HTTP/1.1 431");
         }
         assertThat(ask(token(null), 1, "PUT", "/key", "x".repeat(3 << 20)))
-                .as("a body is nothing to who may not send it")
+                .as("credentials are checked before the body size")
                 .startsWith("401 ");
         assertThat(ask(token(USER), 1, "PUT", "/key", "x".repeat(3 << 20))).startsWith("413 ");
         everything_works();
@@ -395,7 +395,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void nobody_listens_to_the_world_without_asking_who_comes() throws Exception {
+    void non_loopback_address_requires_authentication_or_insecure() throws Exception {
         Address everywhere = new Address("0.0.0.0", 0);
         Address here = new Address("127.0.0.1", 0);
         Path tokens = temporary.resolve("tokens");
@@ -424,7 +424,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void flags_that_do_not_go_together_are_refused() {
+    void inconsistent_tls_options_are_rejected() {
         Path any = temporary.resolve("any");
         says("--peer-cert, --peer-key and --peer-ca must be used together", any, null, null, null, null, null, null);
         says("--tls-cert and --tls-key must be used together", null, null, null, any, null, null, null);

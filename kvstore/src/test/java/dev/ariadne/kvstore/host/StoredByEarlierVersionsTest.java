@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What users have stored opens whole. Each folder has the directory of a node and a backup, as the commit that it is named after has
- * written them, compressed, and the pairs that were in the store, in Base64.
+ * Data that earlier versions have written must still load completely. Each folder is named after the commit that wrote
+ * it. It contains a compressed data directory and backup, and the expected key-value pairs in Base64.
  */
 class StoredByEarlierVersionsTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
@@ -38,7 +38,7 @@ class StoredByEarlierVersionsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void a_directory_and_a_backup_open_whole(Path version) throws IOException {
+    void data_directory_and_backup_load_completely(Path version) throws IOException {
         Path node = Files.createDirectory(temporary.resolve("node"));
         try (Stream<Path> files = Files.list(version)) {
             for (Path file :
@@ -56,7 +56,7 @@ class StoredByEarlierVersionsTest {
         assertThat(pairs(Backup.read(temporary.resolve("backup")).state())).isEqualTo(pairs);
         try (FileDisk disk = FileDisk.open(node)) {
             Recovered recovered =
-                    Recovered.recover(disk, RaftNodeConfig.DEFAULT.wal()); // as a node does, which writes as well
+                    Recovered.recover(disk, RaftNodeConfig.DEFAULT.wal()); // like a node, this also writes
             recovered.wal().close();
         }
         assertThat(Backup.ofNode(node, SESSIONS).state().digest()).isEqualTo(found.digest());

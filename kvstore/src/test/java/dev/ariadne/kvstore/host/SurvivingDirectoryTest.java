@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of three directories is left, and a new cluster begins with it. */
+/** One of three data directories survives, and a new cluster is created from it. */
 class SurvivingDirectoryTest {
     private static final int SESSIONS = 100;
     private static final Bytes KEY = Bytes.utf8("colour");
@@ -64,14 +64,14 @@ class SurvivingDirectoryTest {
     }
 
     @Test
-    void all_that_it_holds_counts_also_what_it_does_not_know_to_be_committed() throws IOException {
+    void backup_includes_entries_that_are_not_known_to_be_committed() throws IOException {
         KvState state = Backup.ofNode(left, SESSIONS).state();
         assertThat(state.map().get(KEY).value()).isEqualTo(Bytes.utf8("blue"));
         assertThat(state.map().get(KEY).revision()).isEqualTo(5);
     }
 
     @Test
-    void a_cluster_of_one_begins_with_it_and_gives_nothing_a_name_that_was_given() throws IOException {
+    void restored_single_node_cluster_keeps_the_data_and_reuses_no_id_or_revision() throws IOException {
         Address alone = new Address("127.0.0.1", 9021);
         Path next = temporary.resolve("next");
         Backup.ofNode(left, SESSIONS).restore(1, List.of(alone), "", next);
@@ -88,7 +88,7 @@ class SurvivingDirectoryTest {
     }
 
     @Test
-    void what_is_wrong_is_said_in_a_line() throws IOException {
+    void unusable_directory_is_rejected_with_the_reason() throws IOException {
         try (FileDisk running = FileDisk.open(left)) {
             assertThatThrownBy(() -> Backup.ofNode(left, SESSIONS)).hasMessageContaining("stop the node first");
             assertThat(running.list()).isNotEmpty();

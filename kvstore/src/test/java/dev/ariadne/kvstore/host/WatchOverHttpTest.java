@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that wait for a change, and what becomes of them. */
+/** Watches over HTTP that time out or lose their client. */
 class WatchOverHttpTest {
     private static final int PROXY_MILLIS = 60_000;
 
@@ -24,7 +24,7 @@ class WatchOverHttpTest {
     @TempDir
     Path temporary;
 
-    /** Has room for one watch. */
+    /** Starts a node that allows one watch at a time. */
     @BeforeEach
     void start() throws IOException {
         HttpLimits usual = HttpLimits.DEFAULT;
@@ -63,23 +63,23 @@ class WatchOverHttpTest {
 
     @Test
     @OnMachine
-    void a_watch_ends_before_a_proxy_gives_up_after_a_minute() throws Exception {
+    void watch_ends_before_a_one_minute_proxy_timeout() throws Exception {
         try (Socket watch = watch("60")) {
             long start = System.nanoTime();
             assertThat(answer(watch)).startsWith("HTTP/1.1 200 ");
             assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .as("not for a change")
+                    .as("the watch ended by timing out")
                     .isGreaterThan(Duration.ofSeconds(50));
         }
     }
 
     @Test
     @OnMachine
-    void there_is_room_again_at_once_when_a_client_has_left() throws Exception {
+    void disconnecting_frees_the_watch_slot_immediately() throws Exception {
         Socket first = watch("50");
         Thread.sleep(1_000);
         try (Socket second = watch("1")) {
-            assertThat(answer(second)).as("there is room for one").startsWith("HTTP/1.1 503 ");
+            assertThat(answer(second)).as("only one watch is allowed").startsWith("HTTP/1.1 503 ");
         }
         first.close();
         Thread.sleep(1_000);

@@ -13,7 +13,7 @@ class KeysInUseTest {
     private final KeysInUse keys = new KeysInUse(TreePMap.empty());
 
     @Test
-    void more_keys_than_are_kept_aside_behave_as_a_map() {
+    void behaves_like_a_map_when_the_keys_exceed_the_cache_size() {
         Bytes large = Bytes.wrap(new byte[KeysInUse.VALUE_BYTES_MAX + 1]);
         Map<Bytes, Stored> naive = new TreeMap<>();
         SplittableRandom random = new SplittableRandom(1);
@@ -35,7 +35,7 @@ class KeysInUseTest {
     }
 
     @Test
-    void what_was_kept_aside_does_not_outlive_a_snapshot_that_is_installed() {
+    void installing_a_snapshot_discards_the_cached_keys() {
         keys.put(Bytes.utf8("k"), new Stored(Bytes.EMPTY, 1));
         keys.replace(TreePMap.empty());
         assertThat(keys.tree()).isEmpty();

@@ -19,17 +19,19 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The machine and replicas of it, restored at any time, against {@link NaiveStore}. */
+/**
+ * Compares the state machine, and a replica that is restored from snapshots at random points, with {@link NaiveStore}.
+ */
 class KvMachinePropertyTest {
     private static final int SESSIONS_MAX = 3;
     private static final int CHANGES_MAX = 5;
 
     /**
-     * What happens next.
+     * One generated step.
      *
-     * @param session which of the sessions opened so far, counted from the newest
-     * @param sequence relative to the session's last
-     * @param restored whether the second replica is replaced by one restored from a snapshot before
+     * @param session the position among the sessions opened so far, counted from the newest
+     * @param sequence the sequence number, relative to the session's last one
+     * @param restored whether the second replica is first replaced with one that is restored from a snapshot
      */
     record Step(Kind kind, int session, int sequence, KvOperation.Update update, boolean restored) {}
 
@@ -138,7 +140,7 @@ class KvMachinePropertyTest {
         };
     }
 
-    /** A machine that had a life of its own before it was given the other's state. */
+    /** Restores the given machine's snapshot into a machine that already has unrelated state. */
     private static KvMachine restoredFrom(KvMachine machine) {
         KvMachine other = new KvMachine(SESSIONS_MAX, CHANGES_MAX);
         other.apply(Entry.normal(1, 1, KvCodec.encode(new Command.OpenSession())));

@@ -25,7 +25,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Revisions, ranges and watches, against maps and lists that keep everything. */
+/** Compares revisions, ranges and watches with a model that retains everything. */
 class KvMachineReadsTest {
     private static final int CHANGES_MAX = 40;
 
@@ -36,7 +36,7 @@ class KvMachineReadsTest {
     private long sequence;
 
     @Test
-    void pages_of_every_size_make_up_the_range() {
+    void pages_of_any_size_add_up_to_the_whole_range() {
         fillAtRandom(300);
         for (String prefix : List.of("", "a", "ab", "b", "zz")) {
             List<Pair> expected = pairs.values().stream()
@@ -51,7 +51,7 @@ class KvMachineReadsTest {
                     assertThat(page.pairs().size()).isLessThanOrEqualTo(limit);
                     assertThat(page.revision()).isEqualTo(index);
                     read.addAll(page.pairs());
-                    assertThat(read).as("pages that come to an end").hasSizeLessThanOrEqualTo(expected.size());
+                    assertThat(read).as("paging terminates").hasSizeLessThanOrEqualTo(expected.size());
                     after = page.pairs().isEmpty() ? null : last(page.pairs()).key();
                 } while (page.more());
                 assertThat(read).isEqualTo(expected);
@@ -60,7 +60,7 @@ class KvMachineReadsTest {
     }
 
     @Test
-    void a_page_begins_within_its_prefix_wherever_the_one_before_ended() {
+    void page_stays_within_its_prefix_for_any_after_key() {
         open();
         put("b", "1");
         put("c", "2");
@@ -73,7 +73,7 @@ class KvMachineReadsTest {
     }
 
     @Test
-    void a_page_is_cut_where_it_holds_enough_bytes() {
+    void page_ends_at_the_byte_limit() {
         open();
         String half = "x".repeat(KvOperation.VALUE_BYTES_MAX / 2);
         put("a", half);
@@ -91,7 +91,7 @@ class KvMachineReadsTest {
     }
 
     @Test
-    void watches_of_every_size_miss_nothing() {
+    void watches_with_any_limit_miss_no_change() {
         fillAtRandom(60);
         long begin = changes.get(changes.size() - CHANGES_MAX).revision() - 1;
         for (String prefix : List.of("", "a", "zz")) {
@@ -115,7 +115,7 @@ class KvMachineReadsTest {
     }
 
     @Test
-    void what_is_forgotten_is_said_to_be() {
+    void watch_for_discarded_changes_returns_forgotten() {
         fillAtRandom(100);
         long oldest = changes.get(changes.size() - CHANGES_MAX - 1).revision();
         assertThat(machine.read(new Watch(Bytes.EMPTY, oldest - 1, 1, 0))).isEqualTo(new Result.Forgotten(oldest));
@@ -126,24 +126,24 @@ class KvMachineReadsTest {
         assertThat(restored.read(new Watch(Bytes.EMPTY, index - 1, 1, 0))).isEqualTo(new Result.Forgotten(index));
         assertThat(restored.read(new Watch(Bytes.EMPTY, index, 1, 0))).isEqualTo(new Changes(List.of(), index));
         assertThat(restored.read(new Watch(Bytes.EMPTY, index + 5, 1, 0)))
-                .as("of the future nothing is known yet")
+                .as("a watch after a future revision is empty")
                 .isEqualTo(new Changes(List.of(), index + 5));
     }
 
     @Test
-    void large_changes_are_forgotten_sooner() {
+    void large_changes_are_discarded_sooner() {
         open();
         for (int i = 0; i < 20; i++) {
             put("k", "x".repeat(KvOperation.VALUE_BYTES_MAX));
         }
         assertThat(machine.read(new Watch(Bytes.EMPTY, 2, 1, 0))).isInstanceOf(Result.Forgotten.class);
         Changes last = (Changes) machine.read(new Watch(Bytes.EMPTY, index - 3, 1000, 0));
-        assertThat(last.changes()).as("as much as fits").hasSize(1);
+        assertThat(last.changes()).as("the result ends at the byte limit").hasSize(1);
         assertThat(last.revision()).isEqualTo(index - 2);
     }
 
     @Test
-    void an_update_that_changes_nothing_is_no_change() {
+    void update_without_effect_is_not_reported_to_watches() {
         open();
         update(new Delete(Bytes.utf8("k")));
         update(new IfRevision(7, new Put(Bytes.utf8("k"), Bytes.EMPTY)));
@@ -151,7 +151,7 @@ class KvMachineReadsTest {
     }
 
     @Test
-    void a_condition_on_a_revision_holds_or_changes_nothing() {
+    void update_with_a_revision_condition_applies_only_if_the_revision_matches() {
         open();
         Bytes key = Bytes.utf8("k");
         Put a = new Put(key, Bytes.utf8("a"));
@@ -160,7 +160,7 @@ class KvMachineReadsTest {
         assertThat(update(new IfRevision(0, a))).isEqualTo(new Result.RevisionDiffers(3));
         assertThat(update(new IfRevision(2, new Delete(key)))).isEqualTo(new Result.RevisionDiffers(3));
         assertThat(machine.read(new KvOperation.Get(key))).isEqualTo(new Result.Value(Bytes.utf8("a"), 3));
-        assertThat(update(a)).as("the same value is another revision").isEqualTo(new Result.Written(6));
+        assertThat(update(a)).as("writing the same value creates a new revision").isEqualTo(new Result.Written(6));
         assertThat(update(new IfRevision(3, new Delete(key)))).isEqualTo(new Result.RevisionDiffers(6));
         assertThat(update(new IfRevision(6, new Delete(key)))).isEqualTo(new Result.Deleted(true));
         assertThat(machine.read(new KvOperation.Get(key))).isEqualTo(new Result.Value(null, 0));

@@ -31,7 +31,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_retry_that_comes_after_a_foreign_write_does_not_undo_it() {
+    void retry_does_not_undo_a_later_write_by_another_session() {
         long mine = open();
         long other = open();
         update(mine, 1, put("mine"));
@@ -49,7 +49,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_full_table_forgets_the_session_that_was_used_least_recently() {
+    void full_session_table_evicts_the_least_recently_used_session() {
         long first = open();
         long second = open();
         update(first, 1, put("a"));
@@ -60,7 +60,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_retry_and_a_superseded_command_are_uses_too() {
+    void superseded_command_counts_as_a_use_of_its_session() {
         long first = open();
         update(first, 2, put("a"));
         long second = open();
@@ -123,7 +123,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_snapshot_is_cut_into_pieces_and_put_together_again() {
+    void snapshot_is_split_into_pieces_and_reassembled() {
         fill();
         List<Bytes> pieces = ImmutableList.copyOf(machine.snapshot());
         assertThat(pieces).hasSize(3).allMatch(piece -> piece.length() <= 64 << 10);
@@ -134,7 +134,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_snapshot_of_nothing_restores_to_nothing() {
+    void restoring_an_empty_snapshot_clears_the_state() {
         KvMachine other = new KvMachine(2, 10);
         other.apply(Entry.normal(1, 1, KvCodec.encode(new Command.OpenSession())));
         other.restore(0, machine.snapshot().iterator());
@@ -143,7 +143,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_damaged_snapshot_is_refused_and_the_state_kept() {
+    void corrupt_snapshot_is_rejected_and_the_state_is_unchanged() {
         open();
         update(1, 1, put("a"));
         byte[] sound = machine.snapshot().iterator().next().toByteArray();
@@ -159,7 +159,7 @@ class KvMachineTest {
     }
 
     @Test
-    void pieces_in_the_wrong_order_are_refused() {
+    void reordered_snapshot_pieces_are_rejected() {
         fill();
         List<Bytes> pieces = new ArrayList<>(ImmutableList.copyOf(machine.snapshot()));
         Collections.swap(pieces, 1, 2);
@@ -167,7 +167,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_snapshot_that_ends_at_another_entry_is_refused() {
+    void snapshot_with_the_wrong_last_index_is_rejected() {
         open();
         assertThatThrownBy(
                         () -> new KvMachine(2, 10).restore(2, machine.snapshot().iterator()))
@@ -176,7 +176,7 @@ class KvMachineTest {
     }
 
     @Test
-    void a_snapshot_under_another_bound_on_sessions_is_refused() {
+    void snapshot_with_a_different_session_limit_is_rejected() {
         assertThatThrownBy(
                         () -> new KvMachine(3, 10).restore(0, machine.snapshot().iterator()))
                 .hasMessage("snapshot at index 0: it allows 2 sessions, not 3");

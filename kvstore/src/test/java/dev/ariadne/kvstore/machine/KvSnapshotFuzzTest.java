@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class KvSnapshotFuzzTest {
     @Test
-    void snapshots_are_restored_or_refused() throws Exception {
+    void corrupted_snapshots_are_restored_or_rejected() throws Exception {
         List<byte[]> records = records();
         new Fuzz("snapshots of the machine", CodecException.class, 3L * KvCodec.FORM_BYTES_MAX, 64)
                 .run(
@@ -33,9 +33,9 @@ class KvSnapshotFuzzTest {
                         bytes -> Bytes.wrap(bytes).toString());
     }
 
-    /** The last records are sessions: kind and version, id, last use, and so on. */
+    /** The last records are sessions. Each starts with the kind, the version, the ID and the index of its last use. */
     @Test
-    void one_entry_uses_one_session() throws Exception {
+    void two_sessions_with_the_same_last_use_are_rejected() throws Exception {
         List<byte[]> records = records();
         byte[] last = records.get(records.size() - 1);
         System.arraycopy(records.get(records.size() - 2), 2 + Long.BYTES, last, 2 + Long.BYTES, Long.BYTES);
@@ -48,7 +48,7 @@ class KvSnapshotFuzzTest {
                 .hasMessage("one entry has used two sessions");
     }
 
-    /** Those of a state with a few pairs and sessions. */
+    /** Returns the snapshot records of a state with a few pairs and sessions. */
     private static List<byte[]> records() throws Exception {
         KvMachine machine = new KvMachine(10, 10);
         for (long index = 1; index <= 12; index++) {
@@ -66,7 +66,10 @@ class KvSnapshotFuzzTest {
         return records;
     }
 
-    /** Changes one record, mostly with its checksum put right, or all together. */
+    /**
+     * Removes, duplicates or mutates one record (with a recomputed checksum), and sometimes also mutates the whole
+     * snapshot.
+     */
     private static byte[] mutate(List<byte[]> records, RandomGenerator random) {
         Mutator mutator = new Mutator(random);
         List<byte[]> changed = new ArrayList<>(records);

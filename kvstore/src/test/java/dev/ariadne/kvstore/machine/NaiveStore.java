@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** What {@link KvMachine} should do, written with mutable maps and an access order. */
+/** A reference model of {@link KvMachine}, built on mutable maps with access order. */
 final class NaiveStore {
     private record Last(long sequence, Result result) {}
 
@@ -28,7 +28,7 @@ final class NaiveStore {
     }
 
     long lastSequence(long session) {
-        // not through get(), which would be a use
+        // Avoid get(), which would count as a use of the session.
         return sessions.entrySet().stream()
                 .filter(e -> e.getKey() == session)
                 .mapToLong(e -> e.getValue().sequence())

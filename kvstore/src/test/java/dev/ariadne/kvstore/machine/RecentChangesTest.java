@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentChangesTest {
     @Test
-    void whatever_is_remembered_is_found_from_any_revision_on() {
+    void retained_changes_are_found_from_any_revision() {
         for (int max : new int[] {1, 3, 16, 20}) {
             RecentChanges recent = new RecentChanges(max);
             List<Change> all = new ArrayList<>();
@@ -40,7 +40,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void there_comes_to_be_room_for_more_after_large_ones_were_forgotten() {
+    void ring_grows_correctly_after_large_changes_were_discarded() {
         RecentChanges recent = new RecentChanges(100);
         Bytes large = Bytes.wrap(new byte[10 << 20]);
         List<Change> all = new ArrayList<>();
@@ -53,7 +53,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void a_snapshot_takes_the_place_of_all_of_them() {
+    void snapshot_discards_all_changes() {
         RecentChanges recent = new RecentChanges(3);
         recent.add(new Change(Bytes.utf8("key"), null, 7));
         recent.restart(20);

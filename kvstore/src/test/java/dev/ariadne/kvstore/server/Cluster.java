@@ -29,14 +29,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A few servers on one clock of 1 ns ticks, without delays: messages and disks are as fast as the script lets them be. */
+/**
+ * An in-memory cluster with a shared clock and 1 ns ticks. Messages and disk writes have no latency unless a test
+ * blocks them.
+ */
 final class Cluster {
     /** Longer than an election takes. */
     static final int READ_NANOS_MAX = 40;
 
     static final ServerConfig SERVER = new ServerConfig(100, 3, 50, 10 * READ_NANOS_MAX, READ_NANOS_MAX);
 
-    /** One server and what is around it. */
+    /** One server with its disk and queues. */
     static final class Member implements Workers {
         final NodeId id;
         final MemoryDisk disk = new MemoryDisk();
@@ -45,7 +48,7 @@ final class Cluster {
         KvServer server;
         RaftNode node;
         boolean isolated;
-        /** Whether the disk lets all work wait. */
+        /** Whether disk work is blocked. */
         boolean stuck;
 
         Member(long id) {
@@ -67,10 +70,10 @@ final class Cluster {
     private long now;
     private long attempts;
 
-    /** All messages that were sent, the lost ones too. */
+    /** All messages that were sent, including the lost ones. */
     final List<Message> sent = new ArrayList<>();
 
-    /** What the network loses, besides what isolated members send and should get. */
+    /** Selects the messages to drop, in addition to those to and from isolated members. */
     Predicate<Message> lost = message -> false;
 
     private Cluster(int size, RaftNodeConfig config) throws IOException {
@@ -84,7 +87,7 @@ final class Cluster {
         }
     }
 
-    /** A cluster whose leader confirms every read, and goes on believing in itself when it is cut off. */
+    /** Creates a cluster whose leader confirms every read and does not step down when it is isolated. */
     static Cluster of(int size) {
         return of(size, ReadOption.SAFE);
     }
@@ -93,7 +96,7 @@ final class Cluster {
         return of(size, raft(reads, false));
     }
 
-    /** A cluster whose followers pass proposals on. */
+    /** Creates a cluster whose followers forward proposals. */
     static Cluster forwarding(int size) {
         return of(size, raft(ReadOption.SAFE, true));
     }
@@ -125,7 +128,7 @@ final class Cluster {
                 new WalOptions(1 << 20));
     }
 
-    /** One more machine, which is not a member yet and knows nobody. */
+    /** Starts a server that is not a member yet and knows no peers. */
     Member join(long id) throws IOException {
         return add(NodeId.of(id), AddressBook.EMPTY);
     }
@@ -138,7 +141,7 @@ final class Cluster {
         return member;
     }
 
-    /** Starts a server on what its disk holds; one that ran before is gone. */
+    /** Starts a server from the member's disk, replacing any server that was running. */
     void start(Member member) throws IOException {
         member.work.clear();
         member.inbox.clear();
@@ -164,7 +167,7 @@ final class Cluster {
         return members.get(NodeId.of(id));
     }
 
-    /** Waits for one that leads a connected majority. */
+    /** Runs until a member that is not isolated is the leader. */
     Member leader() {
         for (int i = 0; i < 1000; i++) {
             Member leader = leaderOrNull();
@@ -186,32 +189,32 @@ final class Cluster {
         return null;
     }
 
-    /** Sends a request to a member; its replies, which should be one, end up in the list. */
+    /** Sends a request and returns the list that collects its replies. There should eventually be exactly one. */
     List<KvReply> ask(Member member, KvRequest.Body body) {
         List<KvReply> replies = new ArrayList<>();
         member.server.request(now, new KvRequest(new RequestId(1, ++attempts), body), replies::add);
         return replies;
     }
 
-    /** Asks a member for what it does without any time passing. */
+    /** Sends a request that must complete without time passing, and returns its result. */
     Result done(Member member, KvRequest.Body body) {
         List<KvReply> replies = ask(member, body);
         settle();
         return Replies.result(replies);
     }
 
-    /** Opens a session, and returns its name. */
+    /** Opens a session and returns its ID. */
     long session(Member leader) {
         return ((Result.SessionOpened) done(leader, new Command.OpenSession())).session();
     }
 
-    /** Waits until another than this member leads a connected majority. */
+    /** Isolates the given member and runs until another member is the leader. */
     Member leaderAfter(Member old) {
         old.isolated = true;
         return leader();
     }
 
-    /** Lets ticks pass, with all that happens in them. */
+    /** Advances time by the given number of ticks. */
     void run(int ticks) {
         for (int i = 0; i < ticks; i++) {
             now++;
@@ -220,7 +223,7 @@ final class Cluster {
         }
     }
 
-    /** Lets everything happen that needs no time. */
+    /** Processes all pending messages and disk work without advancing time. */
     void settle() {
         do {
             members.values().forEach(this::step);

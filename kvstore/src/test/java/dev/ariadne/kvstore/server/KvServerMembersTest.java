@@ -24,7 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an operator may ask: who takes part, and who leads. */
+/** Membership changes and leadership transfers. */
 class KvServerMembersTest {
     private static final Result CHANGED = new Result.MembersChanged();
     private static final Command OPEN = new Command.OpenSession();
@@ -32,7 +32,7 @@ class KvServerMembersTest {
     private static final Contact NEW = new Contact("member-4", 0);
 
     @Test
-    void a_change_is_answered_when_it_is_applied() {
+    void membership_change_completes_when_it_is_applied() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         cluster.lost = message -> message.to().equals(leader.id);
@@ -48,7 +48,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void nobody_hands_over_to_who_is_no_voter() {
+    void leadership_transfer_to_a_non_voter_is_refused() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         assertThat(cluster.done(leader, change("l4"))).isEqualTo(CHANGED);
@@ -58,7 +58,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_follower_that_passes_a_command_on_does_not_know_what_becomes_of_it() {
+    void follower_that_forwards_a_command_replies_unknown() {
         Cluster cluster = Cluster.forwarding(3);
         Member leader = settledLeader(cluster);
         long applied = leader.node.applied();
@@ -82,7 +82,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_change_within_a_joint_configuration_is_refused_until_that_is_left() {
+    void membership_change_is_refused_during_a_joint_configuration() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         assertThat(cluster.done(leader, change(Transition.JOINT_EXPLICIT, "l4")))
@@ -104,7 +104,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_change_may_be_asked_for_again() {
+    void membership_changes_are_idempotent() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         for (String change : List.of("l4", "l4", "r4", "r4")) {
@@ -115,7 +115,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void another_leaders_empty_entry_in_its_place_leaves_a_change_unknown() {
+    void membership_change_ends_unknown_if_a_new_leader_overwrites_its_entry() {
         Cluster cluster = Cluster.of(3);
         Member old = settledLeader(cluster);
         old.isolated = true;
@@ -127,7 +127,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void whoever_does_not_lead_names_the_leader() {
+    void follower_refuses_administrative_requests_and_names_the_leader() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         Member follower = other(cluster, leader);
@@ -136,7 +136,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_machine_joins_as_learner_becomes_a_voter_and_serves_reads() throws IOException {
+    void new_node_joins_as_a_learner_becomes_a_voter_and_serves_reads() throws IOException {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         putMany(cluster, leader);
@@ -158,7 +158,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_learner_gets_a_vote_once_it_has_caught_up() throws IOException {
+    void learner_can_be_promoted_once_it_has_caught_up() throws IOException {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         putMany(cluster, leader);
@@ -177,7 +177,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void a_machine_that_takes_the_place_of_another_may_lead() throws IOException {
+    void node_that_replaces_the_only_voter_becomes_the_leader() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member old = settledLeader(cluster);
         putMany(cluster, old);
@@ -187,7 +187,7 @@ class KvServerMembersTest {
         assertThat(cluster.done(old, change("v4"))).isEqualTo(CHANGED);
         cluster.run(1);
         assertThat(cluster.done(old, change("r1"))).isEqualTo(CHANGED);
-        assertThat(old.node.isLeader()).as("it was removed").isFalse();
+        assertThat(old.node.isLeader()).as("the old leader was removed").isFalse();
         assertThat(cluster.leader()).isSameAs(joiner);
         cluster.run(1);
         assertReadsLastValue(cluster, joiner);
@@ -209,7 +209,7 @@ class KvServerMembersTest {
     }
 
     @Test
-    void while_leadership_is_handed_over_updates_are_sent_to_who_takes_it() {
+    void updates_are_redirected_to_the_target_during_a_leadership_transfer() {
         Cluster cluster = Cluster.of(3);
         Member old = settledLeader(cluster);
         Member next = other(cluster, old);
@@ -218,7 +218,7 @@ class KvServerMembersTest {
         assertRefused(cluster.ask(old, OPEN), Reason.NOT_LEADER, next.id);
     }
 
-    /** More than fits between two snapshots. */
+    /** Writes enough entries to trigger a snapshot and compact the log. */
     private static void putMany(Cluster cluster, Member leader) {
         long session = cluster.session(leader);
         for (int i = 1; i <= 50; i++) {
@@ -243,7 +243,7 @@ class KvServerMembersTest {
         return change(Transition.AUTO, changes);
     }
 
-    /** A change that also tells where node 4 is. */
+    /** Returns a change that also carries the address of node 4. */
     private static ChangeMembers change(Transition transition, String changes) {
         return new ChangeMembers(transition, Single.parseAll(changes), AddressBook.of(NodeId.of(4), NEW));
     }

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Reads see all that was completed before they were asked for, on whichever replica, or are refused. */
+/** On every replica, a read either sees all writes that completed before it started, or is refused. */
 class KvServerReadsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final KvOperation.Get GET = new KvOperation.Get(KEY);
 
     @Test
-    void a_leader_answers_once_a_quorum_has_confirmed_it_and_not_before() {
+    void leader_serves_a_read_only_after_a_quorum_confirms_its_leadership() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "v");
@@ -41,7 +41,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void an_answer_from_before_the_read_confirms_nothing() {
+    void heartbeat_response_from_before_the_read_does_not_confirm_it() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         List<Message> delayed = new ArrayList<>();
@@ -56,7 +56,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_follower_serves_a_read_once_its_leader_has_said_what_to_wait_for() {
+    void follower_serves_a_read_only_after_it_gets_the_read_index() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "v");
@@ -71,7 +71,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_follower_serves_no_read_before_it_has_applied_as_far() {
+    void follower_serves_a_read_only_after_it_has_applied_the_read_index() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "old");
@@ -90,12 +90,12 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_new_leader_serves_no_read_before_it_knows_what_is_committed() {
+    void new_leader_serves_no_read_before_it_knows_the_commit_index() {
         Cluster cluster = Cluster.of(3);
         Member old = settledLeader(cluster);
         put(cluster, old, "old");
         cluster.run(3);
-        // the last update reaches the others, and only the old leader hears that it is committed
+        // The last update reaches the followers, but only the old leader learns that it is committed.
         cluster.lost = message -> message instanceof Message.Heartbeat
                 || (message instanceof Message.AppendEntries m && m.entries().isEmpty());
         put(cluster, old, "new");
@@ -111,14 +111,14 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_single_server_that_restarts_serves_no_read_before_it_knows_what_is_committed() throws IOException {
+    void restarted_single_server_serves_no_read_before_it_knows_the_commit_index() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member server = settledLeader(cluster);
         put(cluster, server, "old");
         server.stuck = true;
         List<KvReply> update = cluster.ask(server, new Command.InSession(session, ++sequence, putOf("new")));
         cluster.settle();
-        server.work.remove().run(); // the entry becomes durable, that it is committed does not
+        server.work.remove().run(); // the entry becomes durable, but the commit index does not
         server.server.flush();
         assertThat(Replies.result(update)).isInstanceOf(Result.Written.class);
         cluster.start(server);
@@ -127,7 +127,7 @@ class KvServerReadsTest {
             server.stuck = true;
             cluster.run(1);
             if (!server.work.isEmpty()) {
-                server.work.remove().run(); // its vote for itself
+                server.work.remove().run(); // persists its own vote
                 server.server.flush();
             }
         }
@@ -141,7 +141,7 @@ class KvServerReadsTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_isolated_leader_never_answers_without_what_others_have_done_since(ReadOption option) {
+    void isolated_leader_never_serves_a_stale_read(ReadOption option) {
         KvOperation.Read asked = option == ReadOption.LEASE_IF_ASKED ? new KvOperation.Leased(GET) : GET;
         Cluster cluster = Cluster.of(3, option);
         Member old = settledLeader(cluster);
@@ -153,7 +153,7 @@ class KvServerReadsTest {
             reads.add(cluster.ask(old, asked));
             cluster.run(1);
         }
-        reads.removeIf(replies -> !replies.isEmpty()); // answered before the update was asked for
+        reads.removeIf(replies -> !replies.isEmpty()); // these completed before the update started
         put(cluster, cluster.leader(), "new");
         for (int i = 0; i < 2 * Cluster.READ_NANOS_MAX; i++) {
             if (i == Cluster.READ_NANOS_MAX) {
@@ -175,7 +175,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void reads_of_a_deposed_leader_are_refused_as_soon_as_it_hears_of_the_next() {
+    void deposed_leader_refuses_pending_reads_when_it_learns_of_the_new_leader() {
         Cluster cluster = Cluster.of(3);
         Member old = settledLeader(cluster);
         Member leader = cluster.leaderAfter(old);
@@ -188,7 +188,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_read_that_comes_with_the_news_of_another_leader_waits_for_that_one() {
+    void read_in_the_same_batch_as_a_leader_change_waits_for_the_new_leader() {
         Cluster cluster = Cluster.of(3);
         Member old = settledLeader(cluster);
         cluster.leaderAfter(old);
@@ -203,7 +203,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void reads_of_a_follower_are_refused_as_soon_as_its_leader_is_gone() {
+    void follower_refuses_pending_reads_when_it_loses_its_leader() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         Member follower = other(cluster, leader);
@@ -219,7 +219,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_question_that_was_lost_expires_and_no_leader_is_named() {
+    void read_expires_without_a_leader_hint_if_its_read_index_request_is_lost() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         cluster.run(3);
@@ -232,7 +232,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_server_on_which_too_many_reads_wait_is_busy() {
+    void server_is_busy_when_too_many_reads_are_pending() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         cluster.lost = message -> message.to().equals(leader.id);
@@ -251,7 +251,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_stop_refuses_reads_since_they_have_no_effect() {
+    void stopping_refuses_pending_reads() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         leader.isolated = true;
@@ -261,7 +261,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_failed_disk_refuses_reads_too() {
+    void disk_failure_refuses_pending_reads() {
         Cluster cluster = Cluster.of(3);
         Member leader = settledLeader(cluster);
         leader.isolated = true;
@@ -273,7 +273,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void under_a_lease_a_leader_answers_without_a_message() {
+    void leader_with_a_lease_serves_a_read_without_messages() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "v");
@@ -286,7 +286,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void where_leases_are_asked_for_a_leader_answers_without_a_message_who_asked_and_nobody_else() {
+    void optional_lease_is_used_only_for_reads_that_request_it() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "v");
@@ -304,7 +304,7 @@ class KvServerReadsTest {
     }
 
     @Test
-    void a_follower_that_is_asked_for_a_read_under_a_lease_has_the_leader_confirm_it() {
+    void follower_serves_a_lease_read_through_the_leader() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
         Member leader = settledLeader(cluster);
         put(cluster, leader, "v");
@@ -333,7 +333,7 @@ class KvServerReadsTest {
         return value == null ? null : Bytes.utf8(value);
     }
 
-    /** A leader that all know, with nothing under way. */
+    /** Returns a leader that all members know, with no messages in flight. */
     private static Member settledLeader(Cluster cluster) {
         Member leader = cluster.leader();
         cluster.run(3);

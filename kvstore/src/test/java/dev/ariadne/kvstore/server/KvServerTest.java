@@ -24,7 +24,7 @@ class KvServerTest {
     private static final KvRequest.Body GET = new KvOperation.Get(KEY);
 
     @Test
-    void a_request_is_answered_when_it_is_applied() {
+    void request_completes_when_it_is_applied() {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         long session = cluster.session(server);
@@ -33,7 +33,7 @@ class KvServerTest {
     }
 
     @Test
-    void nothing_is_answered_before_it_is_durable() {
+    void no_reply_is_sent_before_the_entry_is_durable() {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
@@ -64,7 +64,7 @@ class KvServerTest {
     }
 
     @Test
-    void a_leader_on_which_too_many_updates_wait_is_busy() {
+    void leader_is_busy_when_too_many_updates_are_pending() {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
@@ -93,7 +93,7 @@ class KvServerTest {
     }
 
     @Test
-    void a_full_disk_refuses_updates_until_there_is_room_and_serves_reads() {
+    void server_with_a_full_disk_serves_reads_and_refuses_updates_until_space_is_freed() {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
@@ -112,7 +112,7 @@ class KvServerTest {
     }
 
     @Test
-    void a_leader_whose_disk_is_full_gives_way_to_one_that_has_room() {
+    void leader_with_a_full_disk_yields_to_another_node() {
         Cluster cluster = Cluster.of(3);
         Member full = cluster.leader();
         cluster.settle();
@@ -143,7 +143,7 @@ class KvServerTest {
     }
 
     @Test
-    void an_entry_that_is_no_command_stops_the_server_with_all_who_wait() {
+    void undecodable_entry_stops_the_server_and_leaves_pending_requests_unknown() {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
@@ -155,7 +155,7 @@ class KvServerTest {
     }
 
     @Test
-    void a_restarted_server_knows_what_it_was_asked_before() throws IOException {
+    void restarted_server_recovers_its_keys_and_sessions() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         long session = cluster.session(server);
@@ -202,7 +202,7 @@ class KvServerTest {
         List<KvReply> first = cluster.ask(old, OPEN);
         List<KvReply> second = cluster.ask(old, OPEN);
         Member leader = cluster.leader();
-        cluster.session(leader); // after the entry of its own, at the index of the second request
+        cluster.session(leader); // follows the new leader's no-op, at the index of the second request
         old.isolated = false;
         cluster.run(5);
         assertUnknown(first);
@@ -219,7 +219,7 @@ class KvServerTest {
         List<KvReply> request = cluster.ask(old, OPEN);
         Member leader = cluster.leader();
         long session = cluster.session(leader);
-        for (int i = 1; leader.node.status().firstIndex() == 1; i++) { // until a snapshot of all of it is taken
+        for (int i = 1; leader.node.status().firstIndex() == 1; i++) { // until the log has been compacted
             cluster.done(leader, put(session, i, "v" + i));
         }
         old.isolated = false;

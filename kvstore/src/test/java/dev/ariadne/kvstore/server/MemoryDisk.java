@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A disk that keeps everything it was told and forgets nothing, until {@link #fail} makes it refuse all work, or {@link #full} what
- * needs room.
+ * An in-memory disk that never loses data. After {@link #fail}, every call fails. While {@link #full} is set, writes
+ * fail.
  */
 final class MemoryDisk implements Disk {
     private final TreeMap<String, MemoryFile> files = new TreeMap<>();
     private boolean failed;
 
-    /** Whether there is no room for another byte. */
+    /** Whether writes fail because the disk is full. */
     boolean full;
 
-    /** From now on every call fails. */
+    /** Makes every later call fail. */
     void fail() {
         failed = true;
     }

@@ -10,7 +10,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is expected of all the replies that one request got: there is one. */
+/** Assertions on the replies to one request. Each assertion requires exactly one reply. */
 final class Replies {
     private Replies() {}
 
@@ -19,7 +19,6 @@ final class Replies {
         return ((KvReply.Done) replies.get(0)).result();
     }
 
-    /** What was read. */
     static @Nullable Bytes value(Result result) {
         return ((Result.Value) result).value();
     }

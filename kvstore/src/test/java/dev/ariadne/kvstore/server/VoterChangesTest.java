@@ -17,12 +17,12 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** No request of an operator leaves a cluster without a majority that is there. */
+/** No administrative request can leave the cluster without a responsive majority. */
 class VoterChangesTest {
     private static final Result CHANGED = new Result.MembersChanged();
 
     @Test
-    void a_voter_that_is_not_there_cannot_stop_a_cluster() {
+    void adding_an_unreachable_voter_cannot_stop_the_cluster() {
         Cluster cluster = Cluster.of(1);
         Member leader = cluster.leader();
         assertThat(answer(cluster, leader, "v4")).isEqualTo(missing(4));
@@ -31,7 +31,7 @@ class VoterChangesTest {
     }
 
     @Test
-    void a_voter_that_has_everything_to_learn_does_not_count() throws IOException {
+    void voter_that_has_not_caught_up_does_not_count_toward_the_majority() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member leader = cluster.leader();
         cluster.join(4);
@@ -43,13 +43,13 @@ class VoterChangesTest {
     }
 
     @Test
-    void nobody_is_removed_without_whom_there_is_no_majority() {
+    void removing_a_voter_that_the_majority_needs_is_rejected() {
         Cluster cluster = Cluster.of(3);
         Member leader = cluster.leader();
         cluster.run(3);
         Member healthy = cluster.member(leader.id.value() % 3 + 1);
         Member down = cluster.member(healthy.id.value() % 3 + 1);
-        down.isolated = true; // just now: nobody can know yet but by asking
+        down.isolated = true; // only a roll call can detect a failure this recent
         assertThat(answer(cluster, leader, "r" + healthy.id)).isEqualTo(missing(down.id.value()));
         assertStillServes(cluster, leader);
         assertThat(answer(cluster, leader, "r" + down.id)).isEqualTo(CHANGED);
@@ -58,7 +58,7 @@ class VoterChangesTest {
     }
 
     @Test
-    void who_answers_late_is_waited_for() {
+    void change_waits_for_a_voter_that_responds_late() {
         Cluster cluster = Cluster.of(3);
         Member leader = cluster.leader();
         cluster.run(3);
@@ -74,7 +74,7 @@ class VoterChangesTest {
     }
 
     @Test
-    void who_leads_no_more_has_changed_nothing() {
+    void pending_change_has_no_effect_if_the_leader_is_deposed() {
         Cluster cluster = Cluster.of(3);
         Member old = cluster.leader();
         cluster.run(3);
@@ -88,7 +88,7 @@ class VoterChangesTest {
     }
 
     @Test
-    void who_is_added_to_vote_learns_first_and_votes_without_being_asked_again() throws IOException {
+    void future_voter_starts_as_a_learner_and_is_promoted_automatically() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member leader = cluster.leader();
         assertThat(cluster.done(leader, change("l4", true))).isEqualTo(CHANGED);
@@ -102,7 +102,7 @@ class VoterChangesTest {
     }
 
     @Test
-    void who_is_added_to_learn_does_not_vote() throws IOException {
+    void permanent_learner_is_not_promoted() throws IOException {
         Cluster cluster = Cluster.of(1);
         Member leader = cluster.leader();
         assertThat(cluster.done(leader, change("l4", false))).isEqualTo(CHANGED);
@@ -115,7 +115,7 @@ class VoterChangesTest {
         return new Result.NoMajority(Configuration.of(nodes).voters());
     }
 
-    /** What a leader says within the time that it may take to find out. */
+    /** Requests a change and runs until the leader must have decided on it. */
     private static Result answer(Cluster cluster, Member leader, String changes) {
         List<KvReply> replies = cluster.ask(leader, change(changes, false));
         cluster.run(15);

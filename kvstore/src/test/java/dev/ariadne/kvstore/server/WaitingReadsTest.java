@@ -25,7 +25,7 @@ class WaitingReadsTest {
     private final List<KvReply> second = new ArrayList<>();
 
     @Test
-    void one_that_may_be_served_sees_what_is_in_the_store_then() {
+    void confirmed_read_sees_the_state_at_the_time_it_is_served() {
         add(10, first);
         long number = add(10, second);
         serve(number, "v");
@@ -35,14 +35,14 @@ class WaitingReadsTest {
     }
 
     @Test
-    void an_absent_key_is_a_result_too() {
+    void read_of_an_absent_key_is_served() {
         reads.serve(add(10, first), read -> new Result.Value(null, 0));
         answers.deliver();
         assertThat(Replies.result(first)).isEqualTo(new Result.Value(null, 0));
     }
 
     @Test
-    void one_that_was_refused_is_not_served_any_more_and_one_that_was_served_not_refused() {
+    void read_is_either_refused_or_served_but_never_both() {
         long refused = add(10, first);
         long served = add(20, second);
         expire(10);
@@ -54,7 +54,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void those_whose_time_is_up_are_refused_with_no_leader_named() {
+    void expired_reads_are_refused_without_a_leader_hint() {
         leaderIs(3, LEADER);
         add(10, first);
         add(11, second);
@@ -67,7 +67,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_new_term_refuses_all_and_names_its_leader() {
+    void new_term_refuses_all_reads_and_names_the_new_leader() {
         leaderIs(3, LEADER);
         add(10, first);
         add(11, second);
@@ -78,7 +78,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void the_same_leader_in_another_term_is_another_leader() {
+    void new_term_with_the_same_leader_also_refuses_reads() {
         leaderIs(3, LEADER);
         add(10, first);
         leaderIs(5, LEADER);
@@ -86,7 +86,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_leader_lost_refuses_all() {
+    void losing_the_leader_refuses_all_reads() {
         leaderIs(3, LEADER);
         add(10, first);
         leaderIs(3, null);
@@ -94,7 +94,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void while_the_leader_stays_all_wait() {
+    void reads_keep_waiting_while_the_leader_is_unchanged() {
         leaderIs(3, LEADER);
         add(10, first);
         leaderIs(3, NodeId.of(1));
@@ -103,7 +103,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_stop_refuses_all() {
+    void stopping_refuses_all_reads() {
         leaderIs(3, LEADER);
         add(10, first);
         add(Long.MAX_VALUE, second);
@@ -114,7 +114,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void numbers_are_never_used_twice() {
+    void read_numbers_are_never_reused() {
         long number = add(10, first);
         serve(number, "v");
         assertThat(add(11, second)).isGreaterThan(number);
@@ -123,7 +123,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_receiver_may_ask_for_more() {
+    void reply_callback_may_add_another_read() {
         add(10, reply -> add(20, second));
         expire(10);
         assertThat(reads.size()).isOne();
@@ -138,7 +138,7 @@ class WaitingReadsTest {
         return reads.add(new RequestId(1, deadline), new Get(Bytes.utf8("k")), deadline, reply);
     }
 
-    /** Serves one from a store in which every key has a value made of both. */
+    /** Serves a read from a fake store that returns {@code key=value} for every key. */
     private void serve(long number, String value) {
         reads.serve(number, read -> new Result.Value(Bytes.utf8(((Get) read).key() + "=" + value), 7));
         answers.deliver();

@@ -19,7 +19,7 @@ class WaitingRepliesTest {
     private final List<KvReply> replies = new ArrayList<>();
 
     @Test
-    void the_entry_it_waits_for_brings_the_result() {
+    void request_gets_its_result_when_its_entry_is_applied() {
         add(2, 5);
         applied(2, 5, RESULT);
         assertThat(replies).containsExactly(new KvReply.Done(id(5), RESULT));
@@ -27,7 +27,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void another_leaders_entry_at_its_index_leaves_it_unknown() {
+    void entry_of_another_term_at_the_same_index_makes_the_outcome_unknown() {
         add(2, 5);
         applied(3, 5, OTHER);
         assertThat(replies).containsExactly(new KvReply.Unknown(id(5)));
@@ -35,7 +35,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void an_earlier_entry_says_nothing_about_it() {
+    void earlier_entry_does_not_affect_a_pending_request() {
         add(2, 5);
         applied(2, 4, OTHER);
         assertThat(replies).isEmpty();
@@ -43,7 +43,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void a_snapshot_that_includes_its_index_leaves_it_unknown() {
+    void snapshot_that_covers_the_index_makes_the_outcome_unknown() {
         add(2, 5);
         add(2, 6);
         waiting.restored(5);
@@ -53,7 +53,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void entries_that_are_gone_from_the_log_leave_it_unknown_at_once() {
+    void truncated_entries_make_the_outcome_unknown_immediately() {
         add(2, 4);
         add(2, 5);
         add(3, 6);
@@ -67,7 +67,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void a_later_term_of_the_same_leader_ends_what_its_new_entry_displaces() {
+    void new_entry_of_a_later_term_makes_the_overwritten_requests_unknown() {
         add(2, 4);
         add(2, 5);
         add(2, 6);
@@ -82,7 +82,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void nothing_is_said_before_delivery_and_nothing_twice() {
+    void reply_is_sent_only_on_delivery_and_only_once() {
         add(2, 5);
         waiting.applied(new EntryId(2, 5), id -> new KvReply.Done(id, RESULT));
         assertThat(replies).isEmpty();
@@ -93,7 +93,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void a_receiver_may_ask_for_more() {
+    void reply_callback_may_add_another_request() {
         waiting.add(new EntryId(2, 5), id(5), reply -> add(2, 6));
         waiting.giveUpAll();
         answers.deliver();
@@ -101,7 +101,7 @@ class WaitingRepliesTest {
     }
 
     @Test
-    void no_reply_is_made_for_an_entry_that_nobody_waits_for() {
+    void no_reply_is_built_for_an_entry_without_a_pending_request() {
         add(2, 5);
         waiting.applied(new EntryId(2, 4), id -> {
             throw new AssertionError(id);

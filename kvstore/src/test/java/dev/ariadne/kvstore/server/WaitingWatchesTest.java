@@ -21,7 +21,7 @@ class WaitingWatchesTest {
     private final List<Watch> looks = new ArrayList<>();
 
     @Test
-    void one_waits_until_something_has_changed_and_looks_at_nothing_twice() {
+    void watch_waits_for_a_change_and_never_scans_a_revision_twice() {
         watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
         look(5, new Changes(List.of(), 5));
         look(5, new Changes(List.of(), 5));
@@ -35,14 +35,14 @@ class WaitingWatchesTest {
     }
 
     @Test
-    void what_was_forgotten_meanwhile_is_an_answer_too() {
+    void watch_ends_if_its_changes_are_discarded_while_it_waits() {
         watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
         look(50, new Result.Forgotten(40));
         assertThat(Replies.result(replies)).isEqualTo(new Result.Forgotten(40));
     }
 
     @Test
-    void who_has_waited_long_enough_is_told_that_there_was_nothing() {
+    void expired_watch_gets_an_empty_result() {
         watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
         look(5, new Changes(List.of(), 5));
         watches.expire(99);
@@ -55,7 +55,7 @@ class WaitingWatchesTest {
     }
 
     @Test
-    void a_stop_refuses_all() {
+    void stopping_refuses_all_watches() {
         watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
         watches.refuseAll();
         answers.deliver();
