@@ -106,22 +106,22 @@ final class AccessControl {
      * @param right the client's right
      */
     @Nullable
-    HttpAnswer objection(String method, String target, @Nullable String authorization, Right right) {
-        HttpAnswer denial = denial(needed(method, target), right);
+    ApiResponse objection(String method, String target, @Nullable String authorization, Right right) {
+        ApiResponse denial = denial(needed(method, target), right);
         return denial == null || denial.status() == 403 || token(authorization) == null
                 ? denial
-                : HttpAnswer.line(401, "invalid bearer token")
+                : ApiResponse.line(401, "invalid bearer token")
                         .with("WWW-Authenticate", CHALLENGE + ", error=\"invalid_token\"");
     }
 
     /** Returns a 401 or 403 response if {@code right} is lower than {@code needed}, and null otherwise. */
-    static @Nullable HttpAnswer denial(Right needed, Right right) {
+    static @Nullable ApiResponse denial(Right needed, Right right) {
         if (right.compareTo(needed) >= 0) {
             return null;
         }
         return right == Right.USE
-                ? HttpAnswer.line(403, "this request requires an administrator's token or certificate")
-                : HttpAnswer.line(401, "a token is required: Authorization: Bearer TOKEN")
+                ? ApiResponse.line(403, "this request requires an administrator's token or certificate")
+                : ApiResponse.line(401, "a token is required: Authorization: Bearer TOKEN")
                         .with("WWW-Authenticate", CHALLENGE);
     }
 

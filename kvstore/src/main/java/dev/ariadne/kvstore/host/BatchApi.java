@@ -29,12 +29,12 @@ final class BatchApi {
     }
 
     /** @throws IllegalArgumentException if any request in the batch is invalid. No request is executed in that case. */
-    CompletableFuture<HttpAnswer> answer(String query, Bytes body) {
+    CompletableFuture<ApiResponse> answer(String query, Bytes body) {
         Query.none(query);
         List<CompletableFuture<KvReply>> replies =
                 requests(body).stream().map(backend::call).toList();
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> HttpAnswer.bytes(encode(replies)));
+                .thenApply(all -> ApiResponse.bytes(encode(replies)));
     }
 
     private static List<KvRequest> requests(Bytes body) {

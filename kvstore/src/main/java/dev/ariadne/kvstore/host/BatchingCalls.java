@@ -47,7 +47,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
     private final AsyncCalls alone;
     private final Carrier carrier;
     private final Executor senders;
-    private final Map<NodeId, Lane> lanes = new ConcurrentHashMap<>();
+    private final Map<NodeId, ServerQueue> lanes = new ConcurrentHashMap<>();
 
     /** Creates a transport to the same servers as {@code http}. The servers must support {@code POST /v1/batch}. */
     public BatchingCalls(HttpCalls http) {
@@ -76,12 +76,12 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             return alone.callAsync(to, request, nanosMax);
         }
         CompletableFuture<KvReply> reply = new CompletableFuture<>();
-        lanes.computeIfAbsent(to, Lane::new).add(new Call(request, form, nanosMax, reply));
+        lanes.computeIfAbsent(to, ServerQueue::new).add(new Call(request, form, nanosMax, reply));
         return reply.completeOnTimeout(new KvReply.Unknown(request.id()), nanosMax, TimeUnit.NANOSECONDS);
     }
 
     /** The queue of calls to one server. */
-    private final class Lane {
+    private final class ServerQueue {
         private final NodeId server;
 
         /** This field and the next two are guarded by {@code this}. */
@@ -92,7 +92,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         /** Whether a sender has been scheduled but has not yet taken the waiting calls. */
         private boolean isGathering;
 
-        Lane(NodeId server) {
+        ServerQueue(NodeId server) {
             this.server = server;
         }
 

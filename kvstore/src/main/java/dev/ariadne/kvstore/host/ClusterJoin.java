@@ -85,7 +85,7 @@ final class ClusterJoin {
         long start = System.nanoTime();
         @Nullable Outcome last = null;
         while (System.nanoTime() - start < PATIENCE_NANOS) {
-            Welcome welcome = welcome(newest -> self);
+            JoinState welcome = welcome(newest -> self);
             if (welcome.contact().incarnation() == self.incarnation()) {
                 return welcome.newest().membership().addresses();
             }
@@ -125,13 +125,13 @@ final class ClusterJoin {
      * @param newest the response of the member with the highest applied index
      * @param contact this node's contact details in that response
      */
-    private record Welcome(Identity self, Discovery discovery, Roster newest, Contact contact) {}
+    private record JoinState(Identity self, Discovery discovery, Roster newest, Contact contact) {}
 
     /**
      * Queries the members. If their responses prevent this node from joining, it retries briefly, because they may be
      * out of date.
      */
-    private Welcome welcome(Function<Roster, Identity> who) throws IOException {
+    private JoinState welcome(Function<Roster, Identity> who) throws IOException {
         long start = System.nanoTime();
         while (true) {
             try {
@@ -139,7 +139,7 @@ final class ClusterJoin {
                         Discovery.at(config.others(), config.security().wire());
                 Roster newest = newest(discovery);
                 Identity self = who.apply(newest);
-                return new Welcome(self, discovery, newest, contact(self, discovery, newest));
+                return new JoinState(self, discovery, newest, contact(self, discovery, newest));
             } catch (IOException e) {
                 if (System.nanoTime() - start > SETTLING_NANOS) {
                     throw e;

@@ -103,7 +103,7 @@ final class HttpApi {
     }
 
     /** Handles a request from a client that never disconnects. */
-    CompletableFuture<HttpAnswer> answer(String method, String target, Bytes body, Right right) {
+    CompletableFuture<ApiResponse> answer(String method, String target, Bytes body, Right right) {
         return answer(method, target, body, right, new CompletableFuture<>());
     }
 
@@ -114,18 +114,18 @@ final class HttpApi {
      * @param right the client's right, which the caller has already checked against the method and target
      * @param gone completes when the client disconnects
      */
-    CompletableFuture<HttpAnswer> answer(
+    CompletableFuture<ApiResponse> answer(
             String method, String target, Bytes body, Right right, CompletableFuture<Void> gone) {
         String path = target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
         long start = System.nanoTime();
-        CompletableFuture<HttpAnswer> answer;
+        CompletableFuture<ApiResponse> answer;
         try {
             answer = dispatch(method, path, target, body, right, gone);
         } catch (IllegalArgumentException e) {
             answer = CompletableFuture.failedFuture(e);
         }
         return answer.handle((given, error) -> {
-            HttpAnswer told = inFormOf(target, error == null ? given : malformed(error));
+            ApiResponse told = inFormOf(target, error == null ? given : malformed(error));
             metrics.answered(kind(method, path), told.status(), System.nanoTime() - start);
             return told;
         });
@@ -149,7 +149,7 @@ final class HttpApi {
         };
     }
 
-    private CompletableFuture<HttpAnswer> dispatch(
+    private CompletableFuture<ApiResponse> dispatch(
             String method, String path, String target, Bytes body, Right right, CompletableFuture<Void> gone) {
         if (path.startsWith(V1Api.V1)) {
             return v1.answer(method, path, target.substring(path.length()), body, right, gone);
@@ -161,20 +161,20 @@ final class HttpApi {
     }
 
     /** Converts an {@code IllegalArgumentException} to a 400 response. Any other exception is a bug and is rethrown. */
-    private static HttpAnswer malformed(Throwable error) {
+    private static ApiResponse malformed(Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause instanceof IllegalArgumentException) {
-            return HttpAnswer.line(400, String.valueOf(cause.getMessage()));
+            return ApiResponse.line(400, String.valueOf(cause.getMessage()));
         }
         throw new CompletionException(cause);
     }
 
     /** Converts a plain-text error to JSON if the target is under {@code /v1/}. */
-    static HttpAnswer inFormOf(String target, HttpAnswer answer) {
+    static ApiResponse inFormOf(String target, ApiResponse answer) {
         return target.startsWith(V1Api.V1) ? answer.lineInJson() : answer;
     }
 
-    private CompletableFuture<HttpAnswer> answerPlain(String method, String target, Bytes body) {
+    private CompletableFuture<ApiResponse> answerPlain(String method, String target, Bytes body) {
         Bytes key = Bytes.utf8(target);
         boolean isNode = NODE_ID.matcher(target).matches();
         return switch (method) {
@@ -183,20 +183,20 @@ final class HttpApi {
             case "POST" ->
                 isNode
                         ? members.add(MembersApi.id(target.substring(1)), body, true)
-                        : HttpAnswer.line(400, "POST adds a node, as in POST /4, but " + target + " is not a node ID")
+                        : ApiResponse.line(400, "POST adds a node, as in POST /4, but " + target + " is not a node ID")
                                 .atOnce();
             case "DELETE" ->
                 isNode
                         ? members.remove(MembersApi.id(target.substring(1)))
-                        : HttpAnswer.line(
+                        : ApiResponse.line(
                                         400,
                                         "DELETE removes a node, as in DELETE /4; to delete a key, use DELETE" + " /v1/kv/KEY and encode its slashes as %2F")
                                 .atOnce();
-            default -> HttpAnswer.notAllowed("PUT, GET, POST, DELETE").atOnce();
+            default -> ApiResponse.notAllowed("PUT, GET, POST, DELETE").atOnce();
         };
     }
 
-    private CompletableFuture<HttpAnswer> execute(Operation operation) {
-        return backend.execute(operation).thenApply(outcome -> OutcomeAnswers.of(operation, outcome));
+    private CompletableFuture<ApiResponse> execute(Operation operation) {
+        return backend.execute(operation).thenApply(outcome -> OutcomeResponses.of(operation, outcome));
     }
 }

@@ -42,7 +42,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The state that all connections of one {@link HttpFront} share. */
+    /** The state that all connections of one {@link ApiServer} share. */
     static final class Shared {
         private final HttpApi api;
         private final AccessControl access;
@@ -82,12 +82,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private long phaseSince = System.nanoTime();
 
     /** The error that the first request gets because the connection as a whole is rejected; null if the connection is accepted. */
-    private @Nullable HttpAnswer connectionRejection;
+    private @Nullable ApiResponse connectionRejection;
 
     /**
      * The error response that will end the connection, or null if there is none. Once it is set, input is discarded.
      */
-    private @Nullable HttpAnswer refusal;
+    private @Nullable ApiResponse refusal;
 
     private boolean lastAnswer;
 
@@ -120,7 +120,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (connections > 2 * limits.connectionsMax()) {
             close(context); // far over the limit: do not spend resources on a response
         } else if (connections > limits.connectionsMax()) {
-            connectionRejection = HttpAnswer.line(503, "too many connections: the limit is " + limits.connectionsMax())
+            connectionRejection = ApiResponse.line(503, "too many connections: the limit is " + limits.connectionsMax())
                     .with("Retry-After", "1");
         }
     }
@@ -152,7 +152,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             if (phase == Phase.READING) {
                 close(context);
             }
-        } else if (event instanceof HttpAnswer objection) {
+        } else if (event instanceof ApiResponse objection) {
             connectionRejection = objection;
         }
     }
@@ -207,7 +207,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 .whenComplete((answer, bug) -> context.executor().execute(() -> answer(context, request, answer, bug)));
     }
 
-    private CompletableFuture<HttpAnswer> ask(Request request) {
+    private CompletableFuture<ApiResponse> ask(Request request) {
         try {
             String method = isForHead(request) ? "GET" : request.method();
             return shared.api.answer(method, request.target(), request.body(), request.right(), gone);
@@ -221,7 +221,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void answer(
-            ChannelHandlerContext context, Request request, @Nullable HttpAnswer answer, @Nullable Throwable bug) {
+            ChannelHandlerContext context, Request request, @Nullable ApiResponse answer, @Nullable Throwable bug) {
         if (!context.channel().isActive()) {
             if (answer != null && answer.rest() != null) {
                 answer.rest().end();
@@ -229,8 +229,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         reader.release(request);
-        HttpAnswer given = HttpApi.inFormOf(
-                request.target(), answer == null ? HttpAnswer.line(500, "internal error: " + bug) : answer);
+        ApiResponse given = HttpApi.inFormOf(
+                request.target(), answer == null ? ApiResponse.line(500, "internal error: " + bug) : answer);
         boolean keepAlive = request.keepAlive() && !lastAnswer;
         turn(Phase.WRITING);
         if (isForHead(request)) {
@@ -289,13 +289,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Stops reading requests, and sends the error after the responses to all earlier requests. */
-    private void refuse(ChannelHandlerContext context, HttpAnswer answer) {
+    private void refuse(ChannelHandlerContext context, ApiResponse answer) {
         refusal = answer;
         decoder.discardInput();
         next(context);
     }
 
-    private void end(ChannelHandlerContext context, HttpAnswer last) {
+    private void end(ChannelHandlerContext context, ApiResponse last) {
         turn(Phase.DRAINING);
         context.channel().config().setAutoRead(true);
         context.writeAndFlush(HttpResponses.whole(context.alloc(), last, false))
@@ -339,7 +339,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             closeIf(context, readingNanos > limits.idleNanos());
         } else if (Math.min(readingNanos, now - decoder.requestStartNanos()) > limits.requestNanos()) {
             // The time that the server spent on earlier requests does not count against a pipelined request.
-            HttpAnswer timeout = HttpAnswer.line(408, "the request took too long to arrive");
+            ApiResponse timeout = ApiResponse.line(408, "the request took too long to arrive");
             refuse(context, RequestReader.formatError(decoder.targetPrefix(), timeout));
         }
     }

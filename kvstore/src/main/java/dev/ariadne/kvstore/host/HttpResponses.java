@@ -40,7 +40,7 @@ final class HttpResponses {
      *
      * @param keepAlive whether the connection stays open for another request
      */
-    static ByteBuf whole(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive) {
+    static ByteBuf whole(ByteBufAllocator buffers, ApiResponse answer, boolean keepAlive) {
         return buffer(buffers, text(answer, keepAlive, false), answer.body(), "");
     }
 
@@ -49,7 +49,7 @@ final class HttpResponses {
      *
      * @param chunked whether a chunked body follows
      */
-    static ByteBuf head(ByteBufAllocator buffers, HttpAnswer answer, boolean keepAlive, boolean chunked) {
+    static ByteBuf head(ByteBufAllocator buffers, ApiResponse answer, boolean keepAlive, boolean chunked) {
         return buffer(buffers, text(answer, keepAlive, chunked), Bytes.EMPTY, "");
     }
 
@@ -63,7 +63,7 @@ final class HttpResponses {
                 : buffer(buffers, "", part, "");
     }
 
-    private static String text(HttpAnswer answer, boolean keepAlive, boolean chunked) {
+    private static String text(ApiResponse answer, boolean keepAlive, boolean chunked) {
         HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status());
         StringBuilder head = new StringBuilder(160).append("HTTP/1.1 ").append(status.code());
         head.append(' ').append(status.reasonPhrase()).append(END);

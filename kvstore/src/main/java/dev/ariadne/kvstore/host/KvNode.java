@@ -2,7 +2,7 @@ package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.KvRequest;
-import dev.ariadne.kvstore.host.MembershipWatch.Standing;
+import dev.ariadne.kvstore.host.MembershipMonitor.Standing;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
@@ -62,13 +62,13 @@ public final class KvNode implements Closeable {
     /** Feeds {@link #outbox}. Used only on the node loop. */
     private final PacingOutbox pacing;
 
-    private final HttpFront http;
+    private final ApiServer http;
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeLog log;
-    private final Questions questions;
+    private final LoopQueries questions;
 
     /** Used only on the node loop. */
-    private final Outages outages;
+    private final OutageDetector outages;
 
     private final CommittedMark committed;
 
@@ -147,7 +147,7 @@ public final class KvNode implements Closeable {
         outbox = new CoalescingOutbox(transport);
         pacing = new PacingOutbox(outbox, loop::now);
         open.push(transport);
-        http = new HttpFront(config.clients(), config.http(), config.security(), config.pollNanos(), refusals);
+        http = new ApiServer(config.clients(), config.http(), config.security(), config.pollNanos(), refusals);
         open.push(http);
         NodeDisk disk = NodeDisk.open(config);
         open.push(disk);
@@ -156,8 +156,8 @@ public final class KvNode implements Closeable {
         open.push(workers);
         server = new KvServer(config.server(), machine -> disk.recover(files -> replica(files, workers, machine)));
         view = new NodeView(server, transport, loop);
-        questions = new Questions(loop);
-        outages = new Outages(log, config.raft(), transport::trouble);
+        questions = new LoopQueries(loop);
+        outages = new OutageDetector(log, config.raft(), transport::trouble);
         Identity self = server.node().identity();
         snapshotIndex = server.node().snapshotIndex();
         server.flush(); // applies the entries known to be committed, which restores the membership
@@ -189,14 +189,14 @@ public final class KvNode implements Closeable {
                         refusals));
         open.push(backend);
         open.push(loop);
-        loop.start(new Looped(backend));
-        transport.start(self, http.port(), known, new Arrivals());
+        loop.start(new LoopAdapter(backend));
+        transport.start(self, http.port(), known, new PeerReceiver());
         http.start(new HttpApi(backend, metrics));
-        MembershipWatch membershipWatch = new MembershipWatch(
+        MembershipMonitor membershipWatch = new MembershipMonitor(
                 self,
                 wire,
                 this::standing,
-                operation -> Questions.await(backend.execute(operation)),
+                operation -> LoopQueries.await(backend.execute(operation)),
                 listener::removed,
                 loop::fail);
         open.push(membershipWatch);
@@ -206,7 +206,7 @@ public final class KvNode implements Closeable {
 
     /**
      * Persists the commit mark and the peers' acknowledgements, and returns the node's view of the cluster. The
-     * {@link MembershipWatch} thread calls this periodically.
+     * {@link MembershipMonitor} thread calls this periodically.
      */
     private @Nullable Standing standing() {
         Long durable = questions.await(now -> server.node().durableCommit());
@@ -345,10 +345,10 @@ public final class KvNode implements Closeable {
     }
 
     /** Adapts the server to the node loop. */
-    private final class Looped implements NodeLoop.Node {
+    private final class LoopAdapter implements NodeLoop.Node {
         private final NodeBackend backend;
 
-        Looped(NodeBackend backend) {
+        LoopAdapter(NodeBackend backend) {
             this.backend = backend;
         }
 
@@ -419,7 +419,7 @@ public final class KvNode implements Closeable {
     }
 
     /** Receives input from other nodes. Called on many threads. */
-    private final class Arrivals implements Receiver {
+    private final class PeerReceiver implements Receiver {
         @Override
         public void receive(Identity from, Message message) {
             loop.bring(now -> {

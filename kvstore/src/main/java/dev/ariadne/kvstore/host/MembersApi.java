@@ -55,12 +55,12 @@ final class MembersApi {
      *
      * @param toVote whether the leader promotes the new node automatically once it has caught up
      */
-    CompletableFuture<HttpAnswer> add(NodeId id, Bytes body, boolean toVote) {
+    CompletableFuture<ApiResponse> add(NodeId id, Bytes body, boolean toVote) {
         Address address = Address.parse(body.toUtf8().strip());
         return knowing(now -> {
             for (Map.Entry<NodeId, Contact> other : now.addresses().contacts().entrySet()) {
                 if (!other.getKey().equals(id) && other.getValue().address().equals(address.toString())) {
-                    return HttpAnswer.line(409, "node " + other.getKey() + " already has the address " + address)
+                    return ApiResponse.line(409, "node " + other.getKey() + " already has the address " + address)
                             .atOnce();
                 }
             }
@@ -72,12 +72,12 @@ final class MembersApi {
         });
     }
 
-    CompletableFuture<HttpAnswer> remove(NodeId id) {
+    CompletableFuture<ApiResponse> remove(NodeId id) {
         return knowing(now -> {
             if (!now.configuration().members().contains(id)) {
                 return notMember(id);
             } else if (now.configuration().voters().equals(List.of(id))) {
-                return HttpAnswer.line(409, "node " + id + " is the last voter and cannot be removed")
+                return ApiResponse.line(409, "node " + id + " is the last voter and cannot be removed")
                         .atOnce();
             }
             return change(Kind.REMOVE, id, null);
@@ -85,40 +85,40 @@ final class MembersApi {
     }
 
     /** Promotes a learner, if the leader finds that it has caught up. */
-    CompletableFuture<HttpAnswer> promote(NodeId id) {
+    CompletableFuture<ApiResponse> promote(NodeId id) {
         return knowing(now -> {
             if (!now.configuration().members().contains(id)) {
                 return notMember(id);
             }
-            return now.configuration().isVoter(id) ? HttpAnswer.NO_CONTENT.atOnce() : execute(new Promote(id));
+            return now.configuration().isVoter(id) ? ApiResponse.NO_CONTENT.atOnce() : execute(new Promote(id));
         });
     }
 
     /** Asks the leader to transfer leadership to the given voter. */
-    CompletableFuture<HttpAnswer> lead(NodeId id) {
+    CompletableFuture<ApiResponse> lead(NodeId id) {
         return knowing(now -> now.configuration().isVoter(id)
                 ? execute(new TransferLeadership(id))
-                : HttpAnswer.line(409, "node " + id + " is not a voter, so it cannot become the leader")
+                : ApiResponse.line(409, "node " + id + " is not a voter, so it cannot become the leader")
                         .atOnce());
     }
 
-    CompletableFuture<HttpAnswer> list() {
-        return told(now -> HttpAnswer.json(describe(now)).atOnce());
+    CompletableFuture<ApiResponse> list() {
+        return told(now -> ApiResponse.json(describe(now)).atOnce());
     }
 
     /**
      * Responds based on an up-to-date membership, by performing a linearizable read first. If that read fails, the
      * local membership is used anyway.
      */
-    private CompletableFuture<HttpAnswer> knowing(Function<Membership, CompletableFuture<HttpAnswer>> answer) {
+    private CompletableFuture<ApiResponse> knowing(Function<Membership, CompletableFuture<ApiResponse>> answer) {
         return backend.readHere(new Get(Bytes.EMPTY)).thenCompose(anything -> told(answer));
     }
 
     /** Responds based on this node's local membership. */
-    private CompletableFuture<HttpAnswer> told(Function<Membership, CompletableFuture<HttpAnswer>> answer) {
+    private CompletableFuture<ApiResponse> told(Function<Membership, CompletableFuture<ApiResponse>> answer) {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)
-                        .orElseGet(() -> HttpAnswer.line(503, "this node does not currently know the cluster membership")
+                        .orElseGet(() -> ApiResponse.line(503, "this node does not currently know the cluster membership")
                                 .with("Retry-After", "1")
                                 .atOnce()));
     }
@@ -141,16 +141,16 @@ final class MembersApi {
                 .with("joined", contact != null && contact.incarnation() != 0);
     }
 
-    private CompletableFuture<HttpAnswer> change(Kind kind, NodeId id, @Nullable Contact contact) {
+    private CompletableFuture<ApiResponse> change(Kind kind, NodeId id, @Nullable Contact contact) {
         AddressBook contacts = contact == null ? AddressBook.EMPTY : AddressBook.of(id, contact);
         return execute(new ChangeMembers(Transition.AUTO, List.of(new Single(kind, id)), contacts));
     }
 
-    private CompletableFuture<HttpAnswer> execute(Administration asked) {
-        return backend.execute(asked).thenApply(outcome -> OutcomeAnswers.of(asked, outcome));
+    private CompletableFuture<ApiResponse> execute(Administration asked) {
+        return backend.execute(asked).thenApply(outcome -> OutcomeResponses.of(asked, outcome));
     }
 
-    private static CompletableFuture<HttpAnswer> notMember(NodeId id) {
-        return HttpAnswer.line(404, "node " + id + " is not a member").atOnce();
+    private static CompletableFuture<ApiResponse> notMember(NodeId id) {
+        return ApiResponse.line(404, "node " + id + " is not a member").atOnce();
     }
 }

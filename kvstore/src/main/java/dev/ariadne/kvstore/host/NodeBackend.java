@@ -52,10 +52,10 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
     /** Used only on {@link #loop}. */
     private final NodeView view;
 
-    private final Questions questions;
+    private final LoopQueries questions;
     private final PeerCalls others;
     private final AsyncKvClient clients;
-    private final List<Handover> handovers = new ArrayList<>();
+    private final List<RequestBridge> handovers = new ArrayList<>();
 
     /** Limits the concurrent operations of HTTP clients. Each operation uses one of this node's sessions. */
     private final Semaphore operations;
@@ -94,14 +94,14 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
         operations = new Semaphore(limits.operationsMax());
         requests = new Semaphore(limits.operationsMax());
         watches = new Semaphore(limits.watchesMax());
-        questions = new Questions(loop);
+        questions = new LoopQueries(loop);
         clients = new AsyncKvClient(BlockingKvClient.patient(List.of(self)), candidates, this);
-        fronts.forEach(front -> handovers.add(new Handover(front, loop, server::request)));
+        fronts.forEach(front -> handovers.add(new RequestBridge(front, loop, server::request)));
     }
 
     /** Delivers the completed replies. Call this at the end of each iteration of the node loop. */
     void deliver() {
-        handovers.forEach(Handover::deliver);
+        handovers.forEach(RequestBridge::deliver);
     }
 
     @Override
@@ -141,7 +141,7 @@ final class NodeBackend implements HttpApi.Backend, AsyncCalls, Closeable {
     }
 
     private CompletableFuture<KvReply> callSelf(KvRequest request) {
-        for (Handover handover : handovers) {
+        for (RequestBridge handover : handovers) {
             if (handover.isHere()) {
                 return handover.call(request);
             }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Writes a node's operational log: the few events that matter to an operator. */
-final class NodeLog implements Outages.Listener {
+final class NodeLog implements OutageDetector.Listener {
     private static final Logger LOG = LoggerFactory.getLogger("ariadne");
 
     private static final long SLOW_SYNC_NANOS = 500_000_000;

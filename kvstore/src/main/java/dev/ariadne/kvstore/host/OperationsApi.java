@@ -34,10 +34,10 @@ final class OperationsApi {
         return path.equals(HEALTH) || path.equals(READY) || path.equals(METRICS);
     }
 
-    CompletableFuture<HttpAnswer> answer(String method, String path) {
+    CompletableFuture<ApiResponse> answer(String method, String path) {
         if (!method.equals("GET")) {
             String reserved = path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
-            return HttpAnswer.line(405, reserved).with("Allow", "GET").atOnce();
+            return ApiResponse.line(405, reserved).with("Allow", "GET").atOnce();
         }
         CompletableFuture<Optional<NodeSample>> sampled = backend.sample();
         return switch (path) {
@@ -46,19 +46,19 @@ final class OperationsApi {
             // Render the metrics on another thread, so that the node loop is not delayed.
             default ->
                 sampled.thenApplyAsync(
-                        sample -> HttpAnswer.text(NodeMetrics.CONTENT_TYPE, metrics.text(sample.orElse(null))));
+                        sample -> ApiResponse.text(NodeMetrics.CONTENT_TYPE, metrics.text(sample.orElse(null))));
         };
     }
 
-    private static HttpAnswer health(Optional<NodeSample> sample) {
+    private static ApiResponse health(Optional<NodeSample> sample) {
         if (sample.isEmpty()) {
             return unavailable("this node is not responding");
         }
         String failure = sample.get().failure();
-        return failure == null ? HttpAnswer.line(200, "ok") : unavailable(failure);
+        return failure == null ? ApiResponse.line(200, "ok") : unavailable(failure);
     }
 
-    private CompletableFuture<HttpAnswer> ready(Optional<NodeSample> sample) {
+    private CompletableFuture<ApiResponse> ready(Optional<NodeSample> sample) {
         if (sample.isEmpty() || sample.get().failure() != null) {
             return health(sample).atOnce();
         }
@@ -70,10 +70,10 @@ final class OperationsApi {
                     .atOnce();
         }
         return backend.distrust(leader)
-                .thenApply(trouble -> trouble.map(OperationsApi::unavailable).orElse(HttpAnswer.line(200, "ready")));
+                .thenApply(trouble -> trouble.map(OperationsApi::unavailable).orElse(ApiResponse.line(200, "ready")));
     }
 
-    private static HttpAnswer unavailable(String why) {
-        return HttpAnswer.line(503, why).with("Retry-After", "1");
+    private static ApiResponse unavailable(String why) {
+        return ApiResponse.line(503, why).with("Retry-After", "1");
     }
 }

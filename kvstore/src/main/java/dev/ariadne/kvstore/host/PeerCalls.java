@@ -72,7 +72,7 @@ final class PeerCalls implements AsyncCalls {
     private final Map<Address, Long> complainedAt = new ConcurrentHashMap<>();
 
     private final Bootstrap bootstrap;
-    private final Map<Address, ConcurrentLinkedDeque<Conversation>> idle = new ConcurrentHashMap<>();
+    private final Map<Address, ConcurrentLinkedDeque<PeerConnection>> idle = new ConcurrentHashMap<>();
 
     /** The servers with a successful TLS handshake and no closed connection since. */
     private final Set<Address> trusted = ConcurrentHashMap.newKeySet();
@@ -120,7 +120,7 @@ final class PeerCalls implements AsyncCalls {
             call.neverSent();
             return call.reply;
         }
-        Conversation pooled = pooled(address);
+        PeerConnection pooled = pooled(address);
         if (pooled == null) {
             connect(address, channel -> begin(channel, call), trouble -> call.neverSent());
         } else {
@@ -147,7 +147,7 @@ final class PeerCalls implements AsyncCalls {
         connect(
                 address,
                 channel -> {
-                    Conversation conversation = channel.pipeline().get(Conversation.class);
+                    PeerConnection conversation = channel.pipeline().get(PeerConnection.class);
                     if (conversation != null) {
                         idle(address).addFirst(conversation);
                     }
@@ -157,13 +157,13 @@ final class PeerCalls implements AsyncCalls {
         return trial.copy();
     }
 
-    private ConcurrentLinkedDeque<Conversation> idle(Address address) {
+    private ConcurrentLinkedDeque<PeerConnection> idle(Address address) {
         return idle.computeIfAbsent(address, key -> new ConcurrentLinkedDeque<>());
     }
 
-    private @Nullable Conversation pooled(Address address) {
-        ConcurrentLinkedDeque<Conversation> pool = idle(address);
-        Conversation last = pool.pollFirst();
+    private @Nullable PeerConnection pooled(Address address) {
+        ConcurrentLinkedDeque<PeerConnection> pool = idle(address);
+        PeerConnection last = pool.pollFirst();
         while (last != null && !last.isFresh()) {
             var unused = last.channel.close();
             last = pool.pollFirst();
@@ -183,7 +183,7 @@ final class PeerCalls implements AsyncCalls {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        Conversation conversation = new Conversation(channel, address);
+                        PeerConnection conversation = new PeerConnection(channel, address);
                         SSLContext tls = access.tls();
                         if (tls != null) {
                             channel.pipeline().addLast(secure(tls, address));
@@ -235,7 +235,7 @@ final class PeerCalls implements AsyncCalls {
 
     /** Starts the call. If the channel has closed in the meantime, its pipeline is empty and the call is refused. */
     private static void begin(Channel channel, Call call) {
-        Conversation conversation = channel.pipeline().get(Conversation.class);
+        PeerConnection conversation = channel.pipeline().get(PeerConnection.class);
         if (conversation == null) {
             call.neverSent();
         } else {
@@ -263,7 +263,7 @@ final class PeerCalls implements AsyncCalls {
     }
 
     /** One connection and its call in flight. Calls are processed only on the connection's event loop. */
-    private final class Conversation extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private final class PeerConnection extends SimpleChannelInboundHandler<FullHttpResponse> {
         private final Channel channel;
         private final Address address;
 
@@ -273,7 +273,7 @@ final class PeerCalls implements AsyncCalls {
         private @Nullable Future<?> alarm;
         private volatile long usedAt = System.nanoTime();
 
-        Conversation(Channel channel, Address address) {
+        PeerConnection(Channel channel, Address address) {
             this.channel = channel;
             this.address = address;
         }

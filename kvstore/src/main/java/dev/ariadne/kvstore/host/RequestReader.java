@@ -41,7 +41,7 @@ final class RequestReader {
     record Request(String method, String target, Bytes body, Right right, boolean keepAlive, boolean takesChunks) {}
 
     /** The result of reading one piece: a complete request, an error response, or neither if more input is needed. */
-    record Step(@Nullable Request request, @Nullable HttpAnswer objection) {
+    record Step(@Nullable Request request, @Nullable ApiResponse objection) {
         static final Step FURTHER = new Step(null, null);
     }
 
@@ -83,7 +83,7 @@ final class RequestReader {
 
     /** Handles the request line and headers of a new request. */
     Step begin(HttpRequest begun) {
-        HttpAnswer objection = objection(begun);
+        ApiResponse objection = objection(begun);
         if (objection != null) {
             return refused(begun, objection);
         }
@@ -96,7 +96,7 @@ final class RequestReader {
      *
      * @param sentTarget the request target as the client sent it; may be truncated or malformed
      */
-    static HttpAnswer formatError(String sentTarget, HttpAnswer error) {
+    static ApiResponse formatError(String sentTarget, ApiResponse error) {
         return HttpApi.inFormOf(withoutAuthority(sentTarget), error);
     }
 
@@ -115,7 +115,7 @@ final class RequestReader {
         } else if (!hold(part.readableBytes())) {
             return refused(
                     begun,
-                    HttpAnswer.line(503, "nothing was done: the total size of pending request bodies is at its limit")
+                    ApiResponse.line(503, "nothing was done: the total size of pending request bodies is at its limit")
                             .with("Retry-After", "1"));
         } else if (content instanceof LastHttpContent) {
             return complete(begun, part);
@@ -134,36 +134,36 @@ final class RequestReader {
         release(bodyBytes);
     }
 
-    private static Step refused(HttpRequest begun, HttpAnswer objection) {
+    private static Step refused(HttpRequest begun, ApiResponse objection) {
         return new Step(null, formatError(begun.uri(), objection));
     }
 
-    private @Nullable HttpAnswer objection(HttpRequest begun) {
+    private @Nullable ApiResponse objection(HttpRequest begun) {
         DecoderResult decoded = begun.decoderResult();
         if (decoded.isFailure()) {
             return objection(decoded.cause());
         } else if (begun.protocolVersion().majorVersion() != 1) {
-            return HttpAnswer.line(505, "this server supports HTTP/1.1, not " + begun.protocolVersion());
+            return ApiResponse.line(505, "this server supports HTTP/1.1, not " + begun.protocolVersion());
         }
         String asked = target(begun.uri());
         if (asked == null) {
-            return HttpAnswer.line(400, "the request target must begin with a slash and be valid UTF-8");
+            return ApiResponse.line(400, "the request target must begin with a slash and be valid UTF-8");
         }
         target = asked;
         boolean isOld = isOld(begun);
         int hosts = begun.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts > 1 || (hosts == 0 && !isOld)) {
-            return HttpAnswer.line(400, "a request must have exactly one Host header, not " + hosts); // RFC 9112, §3.2
+            return ApiResponse.line(400, "a request must have exactly one Host header, not " + hosts); // RFC 9112, §3.2
         } else if (isOld && begun.headers().contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-            return HttpAnswer.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // RFC 9112, §6.1
+            return ApiResponse.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // RFC 9112, §6.1
         }
-        HttpAnswer denial = denial(begun);
+        ApiResponse denial = denial(begun);
         if (denial != null) {
             return denial;
         } else if (HttpUtil.getContentLength(begun, 0L) > limits.bodyBytesMax()) {
             return tooLong();
         } else if (begun.headers().contains(HttpHeaderNames.EXPECT) && !HttpUtil.is100ContinueExpected(begun)) {
-            return HttpAnswer.line(417, "the only supported Expect value is 100-continue");
+            return ApiResponse.line(417, "the only supported Expect value is 100-continue");
         }
         return null;
     }
@@ -172,7 +172,7 @@ final class RequestReader {
      * Returns the error response for an unauthorized request, or null if it is permitted. This runs before any of the
      * body is buffered.
      */
-    private @Nullable HttpAnswer denial(HttpRequest begun) {
+    private @Nullable ApiResponse denial(HttpRequest begun) {
         String authorization = begun.headers().get(HttpHeaderNames.AUTHORIZATION);
         right = access.right(authorization, names());
         return access.objection(begun.method().name(), target, authorization, right);
@@ -195,23 +195,23 @@ final class RequestReader {
         return known;
     }
 
-    private HttpAnswer objection(Throwable malformed) {
+    private ApiResponse objection(Throwable malformed) {
         if (malformed instanceof TooLongHttpLineException) {
-            return HttpAnswer.line(414, "the request line exceeds " + limits.lineBytesMax() + " bytes");
+            return ApiResponse.line(414, "the request line exceeds " + limits.lineBytesMax() + " bytes");
         } else if (malformed instanceof TooLongHttpHeaderException) {
-            return HttpAnswer.line(431, "the headers exceed " + limits.headersBytesMax() + " bytes");
+            return ApiResponse.line(431, "the headers exceed " + limits.headersBytesMax() + " bytes");
         } else if (malformed instanceof TooLongFrameException) {
-            return HttpAnswer.line(400, "a part of the request is too long");
+            return ApiResponse.line(400, "a part of the request is too long");
         }
-        return HttpAnswer.line(400, "malformed HTTP/1.1 request: " + firstLine(malformed));
+        return ApiResponse.line(400, "malformed HTTP/1.1 request: " + firstLine(malformed));
     }
 
     private static String firstLine(Throwable malformed) {
         return String.valueOf(malformed.getMessage()).lines().findFirst().orElse("cannot parse it");
     }
 
-    private HttpAnswer tooLong() {
-        return HttpAnswer.line(413, "the body exceeds " + limits.bodyBytesMax() + " bytes");
+    private ApiResponse tooLong() {
+        return ApiResponse.line(413, "the body exceeds " + limits.bodyBytesMax() + " bytes");
     }
 
     private boolean hold(long bytes) {

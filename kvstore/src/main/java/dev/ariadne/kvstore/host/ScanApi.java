@@ -30,18 +30,18 @@ final class ScanApi {
         this.backend = backend;
     }
 
-    CompletableFuture<HttpAnswer> range(String parameters) {
+    CompletableFuture<ApiResponse> range(String parameters) {
         Query query = new Query(parameters, "prefix", "after", "limit", "consistency");
         Read range = new Range(prefix(query), query.bytes("after"), limit(query));
         return read(backend, query, range).thenApply(outcome -> answer(range, outcome));
     }
 
-    private static HttpAnswer answer(Read range, Outcome outcome) {
+    private static ApiResponse answer(Read range, Outcome outcome) {
         if (!(outcome instanceof Outcome.Done done && done.result() instanceof Result.Page page)) {
-            return OutcomeAnswers.of(range, outcome);
+            return OutcomeResponses.of(range, outcome);
         }
         int last = page.pairs().size() - 1;
-        return HttpAnswer.json(new JsonObject()
+        return ApiResponse.json(new JsonObject()
                 .with("revision", page.revision())
                 .with("pairs", page.pairs().stream().map(ScanApi::json).toList())
                 .with(
@@ -50,7 +50,7 @@ final class ScanApi {
     }
 
     /** @param gone completes when the client disconnects */
-    CompletableFuture<HttpAnswer> watch(String parameters, CompletableFuture<Void> gone) {
+    CompletableFuture<ApiResponse> watch(String parameters, CompletableFuture<Void> gone) {
         Query query = new Query(parameters, "prefix", "after", "limit", "wait");
         long seconds = query.number("wait", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
         long after = query.number("after", 0, 0, Long.MAX_VALUE);
@@ -59,17 +59,17 @@ final class ScanApi {
         return backend.readHere(watch, gone).thenApply(outcome -> answer(watch, outcome));
     }
 
-    private static HttpAnswer answer(Watch watch, Outcome outcome) {
+    private static ApiResponse answer(Watch watch, Outcome outcome) {
         if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Changes found) {
-            return HttpAnswer.json(new JsonObject()
+            return ApiResponse.json(new JsonObject()
                     .with("revision", found.revision())
                     .with("changes", found.changes().stream().map(ScanApi::json).toList()));
         } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     410,
                     "changes up to revision " + forgotten.oldest() + " are no longer retained: read the current keys (GET" + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
         }
-        return OutcomeAnswers.of(watch, outcome);
+        return OutcomeResponses.of(watch, outcome);
     }
 
     /** Executes a read with the consistency level that the query specifies. */

@@ -89,7 +89,7 @@ final class V1Api {
      * @param right the client's right
      * @param gone completes when the client disconnects
      */
-    CompletableFuture<HttpAnswer> answer(
+    CompletableFuture<ApiResponse> answer(
             String method, String path, String query, Bytes body, Right right, CompletableFuture<Void> gone) {
         if (path.startsWith(KV + "/")) {
             return answerKv(method, path.substring(KV.length() + 1), query, body);
@@ -106,7 +106,7 @@ final class V1Api {
             case BATCH -> method.equals("POST") ? batches.answer(query, body) : notAllowed("POST");
             case RPC -> method.equals("POST") ? rpc(query, body, right, gone) : notAllowed("POST");
             default ->
-                HttpAnswer.line(
+                ApiResponse.line(
                                 404,
                                 "unknown path " + path + "; the routes are kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
                                         + " rpc and batch under /v1/")
@@ -114,11 +114,11 @@ final class V1Api {
         };
     }
 
-    private static CompletableFuture<HttpAnswer> notAllowed(String allowed) {
-        return HttpAnswer.notAllowed(allowed).atOnce();
+    private static CompletableFuture<ApiResponse> notAllowed(String allowed) {
+        return ApiResponse.notAllowed(allowed).atOnce();
     }
 
-    private CompletableFuture<HttpAnswer> answerKv(String method, String path, String parameters, Bytes body) {
+    private CompletableFuture<ApiResponse> answerKv(String method, String path, String parameters, Bytes body) {
         return switch (method) {
             case "GET" -> {
                 Query query = new Query(parameters, "consistency", "key");
@@ -146,8 +146,8 @@ final class V1Api {
         return named == null ? PercentCode.decode(path) : named;
     }
 
-    private CompletableFuture<HttpAnswer> get(Get get, Query query) {
-        return ScanApi.read(backend, query, get).thenApply(outcome -> OutcomeAnswers.of(get, outcome));
+    private CompletableFuture<ApiResponse> get(Get get, Query query) {
+        return ScanApi.read(backend, query, get).thenApply(outcome -> OutcomeResponses.of(get, outcome));
     }
 
     private static Update put(Bytes key, Query query, Bytes body) {
@@ -163,7 +163,7 @@ final class V1Api {
         return query.has("revision") ? new IfRevision(query.number("revision", 0, 0, Long.MAX_VALUE), update) : update;
     }
 
-    private CompletableFuture<HttpAnswer> update(Update update, Query query) {
+    private CompletableFuture<ApiResponse> update(Update update, Query query) {
         checkArgument(query.has("session") == query.has("sequence"), "session and sequence must be used together");
         return query.has("session")
                 ? execute(new InSession(
@@ -173,16 +173,16 @@ final class V1Api {
                 : execute(update);
     }
 
-    private CompletableFuture<HttpAnswer> openSession(String query) {
+    private CompletableFuture<ApiResponse> openSession(String query) {
         Query.none(query);
         return backend.execute(new OpenSession())
                 .thenApply(outcome ->
                         outcome instanceof Outcome.Done done && done.result() instanceof Result.SessionOpened opened
-                                ? HttpAnswer.json(new JsonObject().with("session", opened.session()))
-                                : OutcomeAnswers.of(new OpenSession(), outcome));
+                                ? ApiResponse.json(new JsonObject().with("session", opened.session()))
+                                : OutcomeResponses.of(new OpenSession(), outcome));
     }
 
-    private CompletableFuture<HttpAnswer> answerMember(String method, String path, String query, Bytes body) {
+    private CompletableFuture<ApiResponse> answerMember(String method, String path, String query, Bytes body) {
         String[] parts = path.split("/", -1);
         NodeId id = MembersApi.id(parts[0]);
         boolean isAddition = parts.length == 1 && method.equals("PUT");
@@ -202,51 +202,51 @@ final class V1Api {
             }
             return parts[1].equals("lead") ? members.lead(id) : members.promote(id);
         }
-        return HttpAnswer.line(404, "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
+        return ApiResponse.line(404, "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
                 .atOnce();
     }
 
-    private CompletableFuture<HttpAnswer> listMembers(String query) {
+    private CompletableFuture<ApiResponse> listMembers(String query) {
         Query.none(query);
         return members.list();
     }
 
-    private CompletableFuture<HttpAnswer> snapshot(String query) {
+    private CompletableFuture<ApiResponse> snapshot(String query) {
         Query.none(query);
         return backend.snapshot()
                 .thenApply(found -> found.map(download ->
-                                HttpAnswer.parts(download.parts()).with("Revision", Long.toString(download.revision())))
-                        .orElseGet(() -> HttpAnswer.line(
+                                ApiResponse.parts(download.parts()).with("Revision", Long.toString(download.revision())))
+                        .orElseGet(() -> ApiResponse.line(
                                         503,
                                         "this node cannot confirm the commit index, or is serving too many snapshots")
                                 .with("Retry-After", "1")));
     }
 
-    private CompletableFuture<HttpAnswer> status(String query) {
+    private CompletableFuture<ApiResponse> status(String query) {
         Query.none(query);
         return backend.status()
-                .thenApply(status -> status.map(HttpAnswer::json)
-                        .orElseGet(() -> HttpAnswer.line(503, "this node is not responding")
+                .thenApply(status -> status.map(ApiResponse::json)
+                        .orElseGet(() -> ApiResponse.line(503, "this node is not responding")
                                 .with("Retry-After", "1")));
     }
 
-    private CompletableFuture<HttpAnswer> rpc(String query, Bytes body, Right right, CompletableFuture<Void> gone) {
+    private CompletableFuture<ApiResponse> rpc(String query, Bytes body, Right right, CompletableFuture<Void> gone) {
         Query.none(query);
         try {
             KvRequest request = KvCodec.decodeRequest(body);
-            HttpAnswer denial =
+            ApiResponse denial =
                     request.body() instanceof Administration ? AccessControl.denial(Right.ADMINISTER, right) : null;
             if (denial != null) {
                 return denial.atOnce();
             }
-            return backend.call(request, gone).thenApply(reply -> HttpAnswer.bytes(KvCodec.encode(reply)));
+            return backend.call(request, gone).thenApply(reply -> ApiResponse.bytes(KvCodec.encode(reply)));
         } catch (CodecException e) {
-            return HttpAnswer.line(400, "the body is not a valid request: " + e.getMessage())
+            return ApiResponse.line(400, "the body is not a valid request: " + e.getMessage())
                     .atOnce();
         }
     }
 
-    private CompletableFuture<HttpAnswer> execute(Operation operation) {
-        return backend.execute(operation).thenApply(outcome -> OutcomeAnswers.of(operation, outcome));
+    private CompletableFuture<ApiResponse> execute(Operation operation) {
+        return backend.execute(operation).thenApply(outcome -> OutcomeResponses.of(operation, outcome));
     }
 }

@@ -37,8 +37,8 @@ public final class KvMachine {
     private long applied;
 
     private long digest;
-    private final KeysInUse keys;
-    private final SessionsInUse sessions;
+    private final KeyCache keys;
+    private final SessionCache sessions;
 
     private final RecentChanges recent;
 
@@ -51,8 +51,8 @@ public final class KvMachine {
      */
     public KvMachine(int sessionsMax, int changesMax) {
         KvState initial = KvState.initial(sessionsMax);
-        keys = new KeysInUse(initial.map());
-        sessions = new SessionsInUse(initial.sessions());
+        keys = new KeyCache(initial.map());
+        sessions = new SessionCache(initial.sessions());
         recent = new RecentChanges(changesMax);
     }
 

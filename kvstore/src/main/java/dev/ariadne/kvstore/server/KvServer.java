@@ -52,7 +52,7 @@ public final class KvServer {
     private final ServerConfig config;
     private final Buggify buggify;
     private final KvMachine machine;
-    private final Answers answers = new Answers();
+    private final ReplyQueue answers = new ReplyQueue();
     private final WaitingReplies waiting = new WaitingReplies(answers);
     private final WaitingReads reads = new WaitingReads(answers);
     private final WaitingWatches watches = new WaitingWatches(answers);

@@ -57,7 +57,7 @@ final class VoterChanges {
     }
 
     private final RaftNode node;
-    private final Answers answers;
+    private final ReplyQueue answers;
     private final Proposer proposer;
     private final int max;
 
@@ -66,7 +66,7 @@ final class VoterChanges {
 
     private long term;
 
-    VoterChanges(RaftNode node, Answers answers, Proposer proposer, int max) {
+    VoterChanges(RaftNode node, ReplyQueue answers, Proposer proposer, int max) {
         this.node = node;
         this.answers = answers;
         this.proposer = proposer;

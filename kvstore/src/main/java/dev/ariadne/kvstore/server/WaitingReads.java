@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class WaitingReads {
     private record Waiting(RequestId id, Read read, long deadline, Consumer<KvReply> reply) {}
 
-    private final Answers answers;
+    private final ReplyQueue answers;
 
     /** The pending reads by number. Invariant: deadlines increase with the number. */
     private final Map<Long, Waiting> byNumber = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class WaitingReads {
 
     private @Nullable NodeId leader;
 
-    WaitingReads(Answers answers) {
+    WaitingReads(ReplyQueue answers) {
         this.answers = answers;
     }
 

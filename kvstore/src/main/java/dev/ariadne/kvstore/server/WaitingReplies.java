@@ -18,14 +18,14 @@ import java.util.function.Predicate;
 final class WaitingReplies {
     private record Waiting(long term, long index, RequestId id, Consumer<KvReply> reply) {}
 
-    private final Answers answers;
+    private final ReplyQueue answers;
 
     /**
      * The requests whose entries are not applied yet. Invariant: indexes strictly increase, and terms never decrease.
      */
     private final Deque<Waiting> queue = new ArrayDeque<>();
 
-    WaitingReplies(Answers answers) {
+    WaitingReplies(ReplyQueue answers) {
         this.answers = answers;
     }
 

@@ -28,13 +28,13 @@ final class WaitingWatches {
         }
     }
 
-    private final Answers answers;
+    private final ReplyQueue answers;
     private final List<Waiting> all = new ArrayList<>();
 
     /** The applied index at the last check. */
     private long seen;
 
-    WaitingWatches(Answers answers) {
+    WaitingWatches(ReplyQueue answers) {
         this.answers = answers;
     }
 

@@ -122,7 +122,7 @@ class AccessControlTest {
         for (String request : requests) {
             String[] parts = request.split(" ", -1);
             for (Right right : Right.values()) {
-                HttpAnswer objection = access.objection(parts[0], parts[1], null, right);
+                ApiResponse objection = access.objection(parts[0], parts[1], null, right);
                 assertThat(objection == null).as("%s with %s", request, right).isEqualTo(right.compareTo(least) >= 0);
             }
         }
@@ -134,7 +134,7 @@ class AccessControlTest {
         says(
                 access.objection("GET", "/key", null, Right.NOTHING),
                 "401 a token is required: Authorization: Bearer TOKEN");
-        HttpAnswer wrong = access.objection("GET", "/key", "Bearer wrong", Right.NOTHING);
+        ApiResponse wrong = access.objection("GET", "/key", "Bearer wrong", Right.NOTHING);
         says(wrong, "401 invalid bearer token");
         assertThat(wrong.headers())
                 .isEqualTo(Map.of("WWW-Authenticate", "Bearer realm=\"ariadne\", error=\"invalid_token\""));
@@ -143,7 +143,7 @@ class AccessControlTest {
                 "403 this request requires an administrator's token or certificate");
     }
 
-    private static void says(HttpAnswer answer, String expected) {
+    private static void says(ApiResponse answer, String expected) {
         assertThat(answer.status() + " " + answer.body().toUtf8().strip()).isEqualTo(expected);
     }
 

@@ -68,13 +68,13 @@ class BatchApiTest implements EmptyBackend {
     }
 
     private void refuses(Bytes batch, String line) {
-        HttpAnswer answer = post(batch);
+        ApiResponse answer = post(batch);
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.body().toUtf8()).contains(line);
         assertThat(asked).isEmpty();
     }
 
-    private HttpAnswer post(Bytes batch) {
+    private ApiResponse post(Bytes batch) {
         return new HttpApi(this).answer("POST", "/v1/batch", batch, Right.USE).join();
     }
 

@@ -184,7 +184,7 @@ class HttpApiTest implements EmptyBackend {
     @Test
     void rpc_decodes_a_request_and_encodes_its_reply() throws CodecException {
         KvRequest request = new KvRequest(new RequestId(1, 2), new Get(Bytes.EMPTY));
-        HttpAnswer answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), Right.ADMINISTER)
+        ApiResponse answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), Right.ADMINISTER)
                 .join();
         assertThat(KvCodec.decodeReply(answer.body())).isEqualTo(new KvReply.Unknown(request.id()));
     }
@@ -332,7 +332,7 @@ class HttpApiTest implements EmptyBackend {
         wrong("PUT", "/v1/snapshot", "405 ");
         download =
                 new HttpApi.Download(7, new HttpParts(List.of(Bytes.utf8("a")).iterator(), () -> {}));
-        HttpAnswer answer = ask("GET", "/v1/snapshot");
+        ApiResponse answer = ask("GET", "/v1/snapshot");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.headers()).containsEntry("Revision", "7");
         assertThat(answer.rest()).toIterable().containsExactly(Bytes.utf8("a"));
@@ -463,12 +463,12 @@ class HttpApiTest implements EmptyBackend {
         assertThat(asked).as("no operation reached the store").isNull();
     }
 
-    private HttpAnswer ask(String method, String target) {
+    private ApiResponse ask(String method, String target) {
         asked = null;
         return api.answer(method, target, Bytes.utf8("body"), Right.ADMINISTER).join();
     }
 
-    private static String text(HttpAnswer answer) {
+    private static String text(ApiResponse answer) {
         return answer.status() + " " + answer.body().toUtf8();
     }
 }

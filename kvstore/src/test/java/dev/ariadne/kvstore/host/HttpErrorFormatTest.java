@@ -112,7 +112,7 @@ class HttpErrorFormatTest implements EmptyBackend {
     private String lastResponse(String input, int singleBytes) {
         HttpConnection.Shared shared =
                 new HttpConnection.Shared(new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), LIMITS);
-        EmbeddedChannel channel = HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+        EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         for (int start = 0; start <= singleBytes && channel.isActive(); start++) {
             int end = start < singleBytes ? start + 1 : input.length();
             channel.writeInbound(Unpooled.copiedBuffer(input.substring(start, end), ISO_8859_1));

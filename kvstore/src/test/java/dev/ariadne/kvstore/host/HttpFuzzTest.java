@@ -65,7 +65,7 @@ class HttpFuzzTest implements EmptyBackend {
     /** Sends the input, and throws if the server responds with a 4xx status. */
     private static void talk(HttpConnection.Shared shared, byte[] input) throws CodecException {
         EmbeddedChannel channel =
-                HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+                ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         StringBuilder answers = new StringBuilder();
         try {
             channel.writeInbound(Unpooled.wrappedBuffer(input));

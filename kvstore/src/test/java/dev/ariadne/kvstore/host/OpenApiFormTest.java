@@ -87,7 +87,7 @@ class OpenApiFormTest {
         TreeSet<String> kinds = new TreeSet<>();
         IntStream.range(400, 600)
                 .mapToObj(status ->
-                        HttpAnswer.line(status, "why").lineInJson().body().toUtf8())
+                        ApiResponse.line(status, "why").lineInJson().body().toUtf8())
                 .forEach(body -> kinds.add(body.replaceAll("(?s)^.\"error\":\"([^\"]*)\".*", "$1")));
         Map<?, ?> error = map(map(map(page, "components"), "schemas"), "Error");
         assertThat((List<?>) map(map(error, "properties"), "error").get("enum"))

@@ -58,7 +58,7 @@ class OpenApiTest implements EmptyBackend {
         assertThat(described).hasSizeGreaterThanOrEqualTo(10);
         described.forEach((path, methods) -> {
             for (String method : new String[] {"GET", "PUT", "POST", "DELETE", "PATCH"}) {
-                HttpAnswer answer =
+                ApiResponse answer =
                         api.answer(method, path, Bytes.EMPTY, Right.ADMINISTER).join();
                 assertThat(answer.status() != 405).as(method + " " + path).isEqualTo(methods.containsKey(method));
                 if (answer.status() == 405) {
@@ -80,7 +80,7 @@ class OpenApiTest implements EmptyBackend {
         described.keySet().removeIf(path -> !path.startsWith("/v1/")); // the monitoring routes ignore parameters
         described.forEach((path, methods) -> methods.forEach((method, parameters) -> {
             for (String name : all) {
-                HttpAnswer answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, Right.ADMINISTER)
+                ApiResponse answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, Right.ADMINISTER)
                         .join();
                 boolean isUnknown = answer.body().toUtf8().contains("unknown parameter");
                 assertThat(isUnknown).as(method + " " + path + "?" + name).isEqualTo(!parameters.contains(name));

@@ -19,7 +19,7 @@ class WaitingReadsTest {
     private static final NodeId LEADER = NodeId.of(1);
     private static final NodeId OTHER = NodeId.of(2);
 
-    private final Answers answers = new Answers();
+    private final ReplyQueue answers = new ReplyQueue();
     private final WaitingReads reads = new WaitingReads(answers);
     private final List<KvReply> first = new ArrayList<>();
     private final List<KvReply> second = new ArrayList<>();

@@ -14,7 +14,7 @@ class WaitingRepliesTest {
     private static final Result RESULT = new Result.Written(7);
     private static final Result OTHER = new Result.Swapped(7);
 
-    private final Answers answers = new Answers();
+    private final ReplyQueue answers = new ReplyQueue();
     private final WaitingReplies waiting = new WaitingReplies(answers);
     private final List<KvReply> replies = new ArrayList<>();
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WaitingWatchesTest {
-    private final Answers answers = new Answers();
+    private final ReplyQueue answers = new ReplyQueue();
     private final WaitingWatches watches = new WaitingWatches(answers);
     private final List<KvReply> replies = new ArrayList<>();
     private final List<Watch> looks = new ArrayList<>();

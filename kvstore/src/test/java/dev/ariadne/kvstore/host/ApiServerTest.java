@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the HTTP server over raw sockets, with a fake store whose responses the test controls. */
 @Timeout(30)
-class HttpFrontTest implements EmptyBackend {
+class ApiServerTest implements EmptyBackend {
     private static final int BODY_MAX = 1000;
 
     /** The timeouts are long enough for a busy computer. Tests that wait for one run on a simulated machine. */
@@ -47,7 +47,7 @@ class HttpFrontTest implements EmptyBackend {
 
     private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
     private final List<Closeable> open = new ArrayList<>();
-    private HttpFront front;
+    private ApiServer front;
 
     /** Whether the fake store responds automatically. */
     private volatile boolean prompt = true;
@@ -61,7 +61,7 @@ class HttpFrontTest implements EmptyBackend {
 
     @BeforeEach
     void start() throws IOException {
-        front = new HttpFront(new Address("127.0.0.1", 0), LIMITS, Security.NONE, 500_000, line -> {});
+        front = new ApiServer(new Address("127.0.0.1", 0), LIMITS, Security.NONE, 500_000, line -> {});
         front.start(new HttpApi(this));
     }
 
@@ -350,7 +350,7 @@ class HttpFrontTest implements EmptyBackend {
                 new HttpConnection.Shared(new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), LIMITS);
         for (boolean stops : new boolean[] {false, true}) {
             EmbeddedChannel channel =
-                    HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+                    ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
             channel.writeInbound(Unpooled.copiedBuffer(
                     "GET /a HTTP/1.1\r\nHost: a\r\n\r\nGET /b HTTP/1.1\r\nHost: a\r\n\r\n", ISO_8859_1));
             Asked first = asked.take();

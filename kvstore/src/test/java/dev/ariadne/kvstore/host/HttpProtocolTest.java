@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks that requests from clients and proxies are interpreted as RFC 9112 requires. */
-class HttpAsSpokenTest implements EmptyBackend {
+class HttpProtocolTest implements EmptyBackend {
     private static final String MET = "HTTP/1.1 ";
 
     private @Nullable Operation asked;
@@ -148,7 +148,7 @@ class HttpAsSpokenTest implements EmptyBackend {
 
     private EmbeddedChannel channel(AccessControl access) {
         HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), access, HttpLimits.DEFAULT);
-        return HttpFront.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+        return ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
     }
 
     private static ByteBuf bytes(String text) {

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
  * precedes the TLS handler. An HTTP request starts with a letter, and a TLS record never does (RFC 8446, §5.1).
  */
 @Sharable
-final class PlainHttp extends ChannelInboundHandlerAdapter {
-    private static final HttpAnswer ANSWER =
-            HttpAnswer.line(400, "this port speaks HTTPS, not plain HTTP: use https://");
+final class PlainHttpDetector extends ChannelInboundHandlerAdapter {
+    private static final ApiResponse ANSWER =
+            ApiResponse.line(400, "this port speaks HTTPS, not plain HTTP: use https://");
 
     private static final long COMPLAINT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -27,7 +27,7 @@ final class PlainHttp extends ChannelInboundHandlerAdapter {
     private final AtomicLong complainedAt = new AtomicLong(System.nanoTime() - COMPLAINT_PAUSE_NANOS);
 
     /** @param complaints receives rate-limited, one-line warnings about such clients */
-    PlainHttp(Consumer<String> complaints) {
+    PlainHttpDetector(Consumer<String> complaints) {
         this.complaints = complaints;
     }
 

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the HTTPS client port, including clients that use the wrong protocol. */
-class HttpsFrontTest implements EmptyBackend {
+class ApiServerTlsTest implements EmptyBackend {
     private final List<String> complaints = new CopyOnWriteArrayList<>();
-    private HttpFront front;
+    private ApiServer front;
 
     @TempDir
     Path temporary;
@@ -40,7 +40,7 @@ class HttpsFrontTest implements EmptyBackend {
         Signed own = new TestAuthority(temporary, "ours").sign("node-1");
         Security security = Security.of(
                 new Security.Files(null, null, null, own.certificate(), own.key(), null, null, null, null, false));
-        front = new HttpFront(new Address("127.0.0.1", 0), HttpLimits.DEFAULT, security, 0, complaints::add);
+        front = new ApiServer(new Address("127.0.0.1", 0), HttpLimits.DEFAULT, security, 0, complaints::add);
         front.start(new HttpApi(this));
     }
 

@@ -12,21 +12,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the outcome of an operation to an HTTP response. */
-final class OutcomeAnswers {
+final class OutcomeResponses {
     private static final String REVISION = "Revision";
 
-    private OutcomeAnswers() {}
+    private OutcomeResponses() {}
 
-    static HttpAnswer of(Operation operation, Outcome outcome) {
+    static ApiResponse of(Operation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             return of(done.result());
         } else if (outcome instanceof Outcome.Refused refused) {
             return refused.last() == KvReply.Reason.CHANGE_REFUSED
-                    ? HttpAnswer.line(409, reason(refused.last()))
-                    : HttpAnswer.line(503, "nothing was done: " + reason(refused.last()))
+                    ? ApiResponse.line(409, reason(refused.last()))
+                    : ApiResponse.line(503, "nothing was done: " + reason(refused.last()))
                             .with("Retry-After", "1");
         } else if (outcome instanceof Outcome.Unknown) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     504,
                     operation instanceof Read
                             ? "the request timed out"
@@ -49,20 +49,20 @@ final class OutcomeAnswers {
         };
     }
 
-    private static HttpAnswer of(Result result) {
+    private static ApiResponse of(Result result) {
         if (result instanceof Result.Value value) {
             Bytes bytes = value.value();
             return bytes == null
-                    ? HttpAnswer.line(404, "there is no such key")
-                    : HttpAnswer.bytes(bytes).with(REVISION, Long.toString(value.revision()));
+                    ? ApiResponse.line(404, "there is no such key")
+                    : ApiResponse.bytes(bytes).with(REVISION, Long.toString(value.revision()));
         } else if (result instanceof Result.Written written) {
-            return HttpAnswer.NO_CONTENT.with(REVISION, Long.toString(written.revision()));
+            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(written.revision()));
         } else if (result instanceof Result.Swapped swapped) {
-            return HttpAnswer.NO_CONTENT.with(REVISION, Long.toString(swapped.revision()));
+            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(swapped.revision()));
         } else if (result instanceof Result.MembersChanged || result instanceof Result.TransferBegun) {
-            return HttpAnswer.NO_CONTENT;
+            return ApiResponse.NO_CONTENT;
         } else if (result instanceof Result.Deleted deleted) {
-            return deleted.existed() ? HttpAnswer.NO_CONTENT : HttpAnswer.line(404, "there was no such key");
+            return deleted.existed() ? ApiResponse.NO_CONTENT : ApiResponse.line(404, "there was no such key");
         } else {
             return ofFailure(result);
         }
@@ -72,36 +72,36 @@ final class OutcomeAnswers {
         return nodes.stream().map(node -> "node " + node).collect(Collectors.joining(" and "));
     }
 
-    private static HttpAnswer ofFailure(Result result) {
+    private static ApiResponse ofFailure(Result result) {
         if (result instanceof Result.NotSwapped not) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     412,
                     not.actual() == null
                             ? "nothing was changed: there is no such key"
                             : "nothing was changed: the key has another value");
         } else if (result instanceof Result.RevisionDiffers differs) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                             412,
                             differs.actual() == 0
                                     ? "nothing was changed: there is no such key"
                                     : "nothing was changed: the key has revision " + differs.actual())
                     .with(REVISION, Long.toString(differs.actual()));
         } else if (result instanceof Result.NotCaughtUp not) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     409,
                     "the learner has not caught up and could block commits as a voter: it is known to have " + not.match()
                             + " of " + not.commit() + " entries; retry later");
         } else if (result instanceof Result.NoMajority none) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     409,
                     "nothing was changed: without " + names(none.missing())
                             + " the new configuration has no responsive majority, and the cluster would stop permanently;" + " restart the missing nodes, wait for them to catch up, or remove them first");
         } else if (result instanceof Result.SessionExpired) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     409,
                     "the session is unknown or has expired: this attempt had no effect, but an earlier one may have;" + " read the key, and open a new session (POST /v1/sessions)");
         } else if (result instanceof Result.Superseded) {
-            return HttpAnswer.line(
+            return ApiResponse.line(
                     409,
                     "the session has already applied a higher sequence number: this attempt had no effect, but an" + " earlier one may have");
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * timeouts, and reports again when the member recovers. It also reports when this node has had no leader for four
  * election timeouts. Only the node loop may use this class.
  */
-final class Outages {
+final class OutageDetector {
     /** Receives the reports. */
     interface Listener {
         /** @param trouble why the member is unreachable, including its ID and address; null if it is connected */
@@ -55,7 +55,7 @@ final class Outages {
     /**
      * @param troubles returns why a member is unreachable, or null if it is connected or no connection was attempted
      */
-    Outages(Listener log, RaftNodeConfig raft, Function<NodeId, @Nullable String> troubles) {
+    OutageDetector(Listener log, RaftNodeConfig raft, Function<NodeId, @Nullable String> troubles) {
         this.log = log;
         this.troubles = troubles;
         pauseNanos = raft.tickNanos();

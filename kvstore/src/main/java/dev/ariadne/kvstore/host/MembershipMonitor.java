@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the node has no leader or has applied its own removal, the thread asks the other members whether the node is
  * still a member. This is necessary because the cluster stops contacting a node that it has removed.
  */
-final class MembershipWatch implements Closeable {
+final class MembershipMonitor implements Closeable {
     private static final long PAUSE_MILLIS = 300;
 
     /** The number of consecutive checks without a leader before the peers are queried. This outlasts most elections. */
@@ -58,7 +58,7 @@ final class MembershipWatch implements Closeable {
      * @param removed runs once if the node has been removed
      * @param failures notified if this thread fails; the node must then stop
      */
-    MembershipWatch(
+    MembershipMonitor(
             Identity self,
             Wire wire,
             Supplier<@Nullable Standing> standing,

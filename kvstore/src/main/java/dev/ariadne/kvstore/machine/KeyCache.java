@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
  * A write-back cache in front of the state machine's immutable tree of keys. Every update of the tree copies a path
  * through it. With the cache, a frequently written key incurs that cost only once.
  */
-final class KeysInUse {
+final class KeyCache {
     /**
      * Small enough that writing the cache back takes a few milliseconds, and that the superseded values in the tree use
      * little memory.
@@ -26,7 +26,7 @@ final class KeysInUse {
     /** The updates that {@link #tree} does not contain yet, oldest first. */
     private final Map<Bytes, Stored> changed = new LinkedHashMap<>();
 
-    KeysInUse(TreePMap<Bytes, Stored> tree) {
+    KeyCache(TreePMap<Bytes, Stored> tree) {
         this.tree = tree;
     }
 

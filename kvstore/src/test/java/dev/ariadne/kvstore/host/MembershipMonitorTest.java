@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class MembershipWatchTest {
+class MembershipMonitorTest {
     @Test
     void failure_of_the_monitor_thread_fails_the_node() throws Exception {
         CompletableFuture<String> failure = new CompletableFuture<>();
-        MembershipWatch watch = new MembershipWatch(
+        MembershipMonitor watch = new MembershipMonitor(
                 new Identity(77, new NodeId(1), 5),
                 Wire.PLAIN,
                 () -> {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The HTTP/1.1 server in front of {@link HttpApi}. A few event loops serve all connections without blocking, so a
  * request does not need a thread of its own. {@link HttpLimits} bounds the resources that clients can use.
  */
-final class HttpFront implements Closeable {
+final class ApiServer implements Closeable {
     /**
      * One event loop can serve more requests than a node can commit. A second one helps if there are spare processors.
      */
@@ -40,7 +40,7 @@ final class HttpFront implements Closeable {
     private final HttpLimits limits;
     private final Security security;
     private final AccessControl access;
-    private final PlainHttp plain;
+    private final PlainHttpDetector plain;
     private final EventLoopGroup loops;
     private final Channel server;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -54,12 +54,12 @@ final class HttpFront implements Closeable {
      * @param pollNanos see {@link PollingHandler}
      * @param complaints receives rate-limited, one-line warnings about clients that send plain HTTP to an HTTPS port
      */
-    HttpFront(Address listen, HttpLimits limits, Security security, long pollNanos, Consumer<String> complaints)
+    ApiServer(Address listen, HttpLimits limits, Security security, long pollNanos, Consumer<String> complaints)
             throws IOException {
         this.limits = limits;
         this.security = security;
         this.access = security.access(listen);
-        this.plain = new PlainHttp(complaints);
+        this.plain = new PlainHttpDetector(complaints);
         int count = Math.max(1, Math.min(LOOPS_MAX, Runtime.getRuntime().availableProcessors() / 4));
         loops = new MultiThreadIoEventLoopGroup(
                 count,
@@ -72,7 +72,7 @@ final class HttpFront implements Closeable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new Arrival())
+                .childHandler(new ConnectionInitializer())
                 .bind(listen.resolve())
                 .awaitUninterruptibly();
         server = bound.channel();
@@ -137,7 +137,7 @@ final class HttpFront implements Closeable {
         return new SslHandler(engine);
     }
 
-    private final class Arrival extends ChannelInitializer<SocketChannel> {
+    private final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
         @Override
         protected void initChannel(SocketChannel channel) {
             HttpConnection.Shared started = shared;

@@ -11,58 +11,58 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rest the streamed content of unknown length, or null if {@code body} is complete
  */
-record HttpAnswer(
+record ApiResponse(
         int status,
         String contentType,
         Bytes body,
         Map<String, String> headers,
         @Nullable HttpParts rest) {
-    static final HttpAnswer NO_CONTENT = new HttpAnswer(204, "", Bytes.EMPTY, Map.of());
+    static final ApiResponse NO_CONTENT = new ApiResponse(204, "", Bytes.EMPTY, Map.of());
 
-    HttpAnswer(int status, String contentType, Bytes body, Map<String, String> headers) {
+    ApiResponse(int status, String contentType, Bytes body, Map<String, String> headers) {
         this(status, contentType, body, headers, null);
     }
 
-    static HttpAnswer parts(HttpParts parts) {
-        return new HttpAnswer(200, "application/octet-stream", Bytes.EMPTY, Map.of(), parts);
+    static ApiResponse parts(HttpParts parts) {
+        return new ApiResponse(200, "application/octet-stream", Bytes.EMPTY, Map.of(), parts);
     }
 
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
 
-    static HttpAnswer bytes(Bytes body) {
-        return new HttpAnswer(200, "application/octet-stream", body, Map.of());
+    static ApiResponse bytes(Bytes body) {
+        return new ApiResponse(200, "application/octet-stream", body, Map.of());
     }
 
-    static HttpAnswer json(JsonObject json) {
+    static ApiResponse json(JsonObject json) {
         return json(200, json);
     }
 
-    private static HttpAnswer json(int status, JsonObject json) {
-        return new HttpAnswer(status, JSON, Bytes.utf8(json + "\n"), Map.of());
+    private static ApiResponse json(int status, JsonObject json) {
+        return new ApiResponse(status, JSON, Bytes.utf8(json + "\n"), Map.of());
     }
 
-    static HttpAnswer text(String contentType, Bytes text) {
-        return new HttpAnswer(200, contentType, text, Map.of());
+    static ApiResponse text(String contentType, Bytes text) {
+        return new ApiResponse(200, contentType, text, Map.of());
     }
 
     /** Returns a response whose body is one line of plain text. */
-    static HttpAnswer line(int status, String text) {
-        return new HttpAnswer(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
+    static ApiResponse line(int status, String text) {
+        return new ApiResponse(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
     }
 
-    static HttpAnswer notAllowed(String allowed) {
+    static ApiResponse notAllowed(String allowed) {
         return line(405, "the allowed methods are " + allowed).with("Allow", allowed);
     }
 
-    HttpAnswer with(String header, String value) {
+    ApiResponse with(String header, String value) {
         Map<String, String> all = new TreeMap<>(headers);
         all.put(header, value);
-        return new HttpAnswer(status, contentType, body, all, rest);
+        return new ApiResponse(status, contentType, body, all, rest);
     }
 
     /** Returns this response as a completed future. */
-    CompletableFuture<HttpAnswer> atOnce() {
+    CompletableFuture<ApiResponse> atOnce() {
         return CompletableFuture.completedFuture(this);
     }
 
@@ -70,15 +70,15 @@ record HttpAnswer(
      * Converts a plain-text response to a JSON object with the fields {@code error} and {@code message}. Other
      * responses are unchanged.
      */
-    HttpAnswer lineInJson() {
+    ApiResponse lineInJson() {
         if (!contentType.equals(TEXT)) {
             return this;
         }
         JsonObject json = new JsonObject()
                 .with("error", error(status))
                 .with("message", body.toUtf8().strip());
-        HttpAnswer answer = json(status, json);
-        return new HttpAnswer(status, JSON, answer.body(), headers);
+        ApiResponse answer = json(status, json);
+        return new ApiResponse(status, JSON, answer.body(), headers);
     }
 
     private static String error(int status) {

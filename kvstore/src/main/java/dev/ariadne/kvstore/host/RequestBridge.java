@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * requests. A long round is passed in several parts, so that disks and followers can work on one part while the next is
  * read.
  */
-final class Handover {
+final class RequestBridge {
     /** Handles requests on the node loop. */
     interface Server {
         /** @param reply called once on the node loop, during this call or later */
@@ -52,7 +52,7 @@ final class Handover {
     /** The replies of the current iteration. Used only on {@link #loop}. */
     private List<Answered> answered = new ArrayList<>();
 
-    Handover(EventExecutor front, NodeLoop loop, Server server) {
+    RequestBridge(EventExecutor front, NodeLoop loop, Server server) {
         this.front = front;
         this.loop = loop;
         this.server = server;

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * A write-back cache in front of the immutable {@link Sessions} table. Every write updates a session, and a busy client
  * updates the same session repeatedly. The cache is written back only when the whole table is needed.
  */
-final class SessionsInUse {
+final class SessionCache {
     private Sessions table;
 
     /** The updated sessions. Invariant: {@link #table} contains an older version of each. */
     private final Map<Long, Session> changed = new LinkedHashMap<>();
 
-    SessionsInUse(Sessions table) {
+    SessionCache(Sessions table) {
         this.table = table;
     }
 

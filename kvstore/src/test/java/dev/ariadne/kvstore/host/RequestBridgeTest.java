@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Timeout;
  * Passes requests from an event loop to a fake node, which replies at the end of each iteration unless it has stopped.
  */
 @Timeout(30)
-class HandoverTest implements NodeLoop.Node, Handover.Server {
+class RequestBridgeTest implements NodeLoop.Node, RequestBridge.Server {
     private static final KvReply.Reason BUSY = KvReply.Reason.BUSY;
     private static final KvReply.Reason STOPPED = KvReply.Reason.STOPPED;
 
     private final DefaultEventExecutor front = new DefaultEventExecutor();
     private final NodeLoop loop = new NodeLoop("node", (reason, bug) -> {});
-    private final Handover handover = new Handover(front, loop, this);
+    private final RequestBridge handover = new RequestBridge(front, loop, this);
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean stopped;
 

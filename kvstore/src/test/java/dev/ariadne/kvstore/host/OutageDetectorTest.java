@@ -17,13 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class OutagesTest implements Outages.Listener {
+class OutageDetectorTest implements OutageDetector.Listener {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
     private static final RaftNodeConfig RAFT = RaftNodeConfig.DEFAULT;
 
     private final List<String> told = new ArrayList<>();
-    private final Outages outages = new Outages(this, RAFT, member -> "node " + member + " is refused");
+    private final OutageDetector outages = new OutageDetector(this, RAFT, member -> "node " + member + " is refused");
     private long now;
 
     @Test

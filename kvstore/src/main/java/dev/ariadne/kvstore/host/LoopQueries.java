@@ -11,12 +11,12 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs queries on the node loop, for state that no other thread may access. */
-final class Questions {
+final class LoopQueries {
     private static final long NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
     private final NodeLoop loop;
 
-    Questions(NodeLoop loop) {
+    LoopQueries(NodeLoop loop) {
         this.loop = loop;
     }
 

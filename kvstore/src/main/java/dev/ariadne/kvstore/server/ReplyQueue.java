@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Queues replies for later delivery. A reply callback may submit another request, so it must not run while the Raft
  * node is processing an input.
  */
-final class Answers {
+final class ReplyQueue {
     private record Answer(Consumer<KvReply> to, KvReply reply) {}
 
     private final ArrayDeque<Answer> queue = new ArrayDeque<>();

@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
-class KeysInUseTest {
-    private final KeysInUse keys = new KeysInUse(TreePMap.empty());
+class KeyCacheTest {
+    private final KeyCache keys = new KeyCache(TreePMap.empty());
 
     @Test
     void behaves_like_a_map_when_the_keys_exceed_the_cache_size() {
-        Bytes large = Bytes.wrap(new byte[KeysInUse.VALUE_BYTES_MAX + 1]);
+        Bytes large = Bytes.wrap(new byte[KeyCache.VALUE_BYTES_MAX + 1]);
         Map<Bytes, Stored> naive = new TreeMap<>();
         SplittableRandom random = new SplittableRandom(1);
         for (int revision = 1; revision <= 30_000; revision++) {
-            Bytes key = Bytes.utf8("k" + random.nextInt(2 * KeysInUse.CHANGED_MAX));
+            Bytes key = Bytes.utf8("k" + random.nextInt(2 * KeyCache.CHANGED_MAX));
             assertThat(keys.get(key)).isEqualTo(naive.get(key));
             if (random.nextInt(10) == 0) {
                 keys.remove(key);
