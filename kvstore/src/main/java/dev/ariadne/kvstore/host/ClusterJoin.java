@@ -65,7 +65,9 @@ final class ClusterJoin {
         for (Map.Entry<Address, Roster> answer : discovery.answers().entrySet()) {
             Identity there = answer.getValue().from();
             if (there.clusterId() != config.firstClusterId()) {
-                throw new IOException("node " + there.nodeId() + " at " + answer.getKey() + " belongs to a cluster that was created with different addresses; use --join to join that cluster");
+                throw new IOException(
+                        "node " + there.nodeId() + " at " + answer.getKey()
+                                + " belongs to a cluster that was created with different addresses; use --join to join that cluster");
             }
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
             if (known == null || known.incarnation() != 0) {
@@ -153,22 +155,22 @@ final class ClusterJoin {
     private Contact contact(Identity self, Discovery discovery, Roster newest) throws IOException {
         for (Roster roster : discovery.answers().values()) {
             if (roster.from().clusterId() != self.clusterId()) {
-                throw new IOException("node " + config.id() + " belongs to cluster " + self.clusterId() + ", but a node of another cluster responded: "
-                        + roster.from());
+                throw new IOException("node " + config.id() + " belongs to cluster " + self.clusterId()
+                        + ", but a node of another cluster responded: " + roster.from());
             }
         }
         Contact contact = newest.membership().addresses().get(config.nodeId());
         if (contact == null) {
-            throw new IOException("node " + config.id() + " is not a member yet; add it first: curl -L " + url(discovery)
-                    + " -XPOST -d http://" + config.listen());
+            throw new IOException("node " + config.id() + " is not a member yet; add it first: curl -L "
+                    + url(discovery) + " -XPOST -d http://" + config.listen());
         }
         if (!config.isAt(contact.address())) {
             throw new IOException("node " + config.id() + " was added with the address " + contact.address() + ", not "
                     + config.listen());
         }
         if (contact.incarnation() != 0 && contact.incarnation() != self.incarnation()) {
-            throw new IOException("node " + config.id() + " previously joined with a different disk than " + config.data()
-                    + ". " + again());
+            throw new IOException("node " + config.id() + " previously joined with a different disk than "
+                    + config.data() + ". " + again());
         }
         return contact;
     }
@@ -179,7 +181,8 @@ final class ClusterJoin {
     }
 
     private String again() {
-        return "The votes and entries that it acknowledged were lost with its disk. Remove the node (DELETE /" + config.id()
+        return "The votes and entries that it acknowledged were lost with its disk. Remove the node (DELETE /"
+                + config.id()
                 + " on another node), add it again (POST /" + config.id()
                 + "), and start it with --join and an empty directory";
     }

@@ -190,7 +190,8 @@ final class HttpApi {
                         ? members.remove(MembersApi.id(target.substring(1)))
                         : ApiResponse.line(
                                         400,
-                                        "DELETE removes a node, as in DELETE /4; to delete a key, use DELETE" + " /v1/kv/KEY and encode its slashes as %2F")
+                                        "DELETE removes a node, as in DELETE /4; to delete a key, use DELETE"
+                                                + " /v1/kv/KEY and encode its slashes as %2F")
                                 .atOnce();
             default -> ApiResponse.notAllowed("PUT, GET, POST, DELETE").atOnce();
         };

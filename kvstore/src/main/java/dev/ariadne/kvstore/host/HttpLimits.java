@@ -67,6 +67,7 @@ public record HttpLimits(
                 bodyBytesMax);
     }
 
-    private static void requirePositive(String name, long value) { checkArgument(value > 0, "%s must be positive, not %s", name, value);
+    private static void requirePositive(String name, long value) {
+        checkArgument(value > 0, "%s must be positive, not %s", name, value);
     }
 }

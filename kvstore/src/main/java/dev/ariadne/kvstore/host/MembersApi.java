@@ -118,9 +118,10 @@ final class MembersApi {
     private CompletableFuture<ApiResponse> told(Function<Membership, CompletableFuture<ApiResponse>> answer) {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)
-                        .orElseGet(() -> ApiResponse.line(503, "this node does not currently know the cluster membership")
-                                .with("Retry-After", "1")
-                                .atOnce()));
+                        .orElseGet(
+                                () -> ApiResponse.line(503, "this node does not currently know the cluster membership")
+                                        .with("Retry-After", "1")
+                                        .atOnce()));
     }
 
     private static JsonObject describe(Membership now) {

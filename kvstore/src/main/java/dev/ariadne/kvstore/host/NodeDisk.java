@@ -77,8 +77,7 @@ final class NodeDisk implements Closeable {
             return;
         }
         if (!known.isEmpty()) {
-            throw new IOException(
-                    disk + " belongs to a node that has lost its log: only its list of peers remains");
+            throw new IOException(disk + " belongs to a node that has lost its log: only its list of peers remains");
         }
         Identity self = new ClusterJoin(config).identity();
         Bootstrap.format(disk, self, config.joins() ? AddressBook.EMPTY : config.firstMembers());
@@ -108,11 +107,13 @@ final class NodeDisk implements Closeable {
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
         if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
-            throw new IOException(disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
-                    + config.cluster() + ": " + known
-                    + ". If this is the wrong directory, select another with --data. If all addresses have changed," + " create a single-node cluster from the directory with the highest last entry (see ./ariadne wal verify "
-                    + config.data() + ") and let the other nodes join it: ./ariadne restore " + config.data()
-                    + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY");
+            throw new IOException(
+                    disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
+                            + config.cluster() + ": " + known
+                            + ". If this is the wrong directory, select another with --data. If all addresses have changed,"
+                            + " create a single-node cluster from the directory with the highest last entry (see ./ariadne wal verify "
+                            + config.data() + ") and let the other nodes join it: ./ariadne restore " + config.data()
+                            + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY");
         }
     }
 
@@ -121,15 +122,15 @@ final class NodeDisk implements Closeable {
         long committed = CommittedMark.read(config.data(), node.identity());
         long last = node.status().last().index();
         if (last < committed) {
-            throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last
-                    + ", but entry " + committed + " was already committed. " + replace());
+            throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last + ", but entry "
+                    + committed + " was already committed. " + replace());
         }
     }
 
     /** Returns the instructions for replacing a disk that must not be used again. */
     private String replace() {
-        return "Move the directory away, remove node " + config.id() + " from the cluster (DELETE /v1/members/" + config.id()
-                + "), add it again, and start it with an empty directory and --join";
+        return "Move the directory away, remove node " + config.id() + " from the cluster (DELETE /v1/members/"
+                + config.id() + "), add it again, and start it with an empty directory and --join";
     }
 
     /**
@@ -167,7 +168,9 @@ final class NodeDisk implements Closeable {
             }
         }
         if (!isLiving && !others.isEmpty()) {
-            throw new IOException(disk + " belongs to an earlier cluster with the same addresses: its log records a different disk for " + String.join(" and ", others) + ". Move the directory away, and start node "
+            throw new IOException(disk
+                    + " belongs to an earlier cluster with the same addresses: its log records a different disk for "
+                    + String.join(" and ", others) + ". Move the directory away, and start node "
                     + config.id()
                     + " with an empty directory, or with its directory from the current cluster");
         }
@@ -201,7 +204,9 @@ final class NodeDisk implements Closeable {
         }
         config.others().stream()
                 .filter(address -> !known.contains(address))
-                .forEach(address -> lines.add("--cluster contains " + address + ", which is not a member's address according to " + config.data() + "; the members are at " + known));
+                .forEach(address ->
+                        lines.add("--cluster contains " + address + ", which is not a member's address according to "
+                                + config.data() + "; the members are at " + known));
         return lines;
     }
 

@@ -92,7 +92,10 @@ final class NodeMetrics {
                 "ariadne_raft_term",
                 "The node's current term.",
                 node -> node.status().hardState().term());
-        gauge("ariadne_raft_leader", "ID of the leader known to this node, or 0 if there is none.", NodeMetrics::leader);
+        gauge(
+                "ariadne_raft_leader",
+                "ID of the leader known to this node, or 0 if there is none.",
+                NodeMetrics::leader);
         gauge(
                 "ariadne_raft_commit_index",
                 "Index of the last entry known to be committed.",
@@ -151,13 +154,16 @@ final class NodeMetrics {
     private void registerJvm() {
         var memory = ManagementFactory.getMemoryMXBean();
         always(
-                "jvm_heap_used_bytes", "Used heap memory.",
+                "jvm_heap_used_bytes",
+                "Used heap memory.",
                 () -> memory.getHeapMemoryUsage().getUsed());
         always(
-                "jvm_heap_committed_bytes", "Committed heap memory.",
+                "jvm_heap_committed_bytes",
+                "Committed heap memory.",
                 () -> memory.getHeapMemoryUsage().getCommitted());
         always(
-                "jvm_heap_max_bytes", "Maximum heap size.",
+                "jvm_heap_max_bytes",
+                "Maximum heap size.",
                 () -> memory.getHeapMemoryUsage().getMax());
         always(
                 "jvm_threads",

@@ -36,7 +36,8 @@ final class OperationsApi {
 
     CompletableFuture<ApiResponse> answer(String method, String path) {
         if (!method.equals("GET")) {
-            String reserved = path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
+            String reserved =
+                    path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
             return ApiResponse.line(405, reserved).with("Allow", "GET").atOnce();
         }
         CompletableFuture<Optional<NodeSample>> sampled = backend.sample();

@@ -45,7 +45,8 @@ final class OutcomeResponses {
             case STOPPED -> "no reachable node is accepting requests";
             case DISK_FULL -> "the leader's disk is full";
             case CHANGE_REFUSED ->
-                "the membership change was rejected: another change is in progress, or this change is invalid for" + " the current members; check /v1/members and retry";
+                "the membership change was rejected: another change is in progress, or this change is invalid for"
+                        + " the current members; check /v1/members and retry";
         };
     }
 
@@ -89,21 +90,24 @@ final class OutcomeResponses {
         } else if (result instanceof Result.NotCaughtUp not) {
             return ApiResponse.line(
                     409,
-                    "the learner has not caught up and could block commits as a voter: it is known to have " + not.match()
-                            + " of " + not.commit() + " entries; retry later");
+                    "the learner has not caught up and could block commits as a voter: it is known to have "
+                            + not.match() + " of " + not.commit() + " entries; retry later");
         } else if (result instanceof Result.NoMajority none) {
             return ApiResponse.line(
                     409,
                     "nothing was changed: without " + names(none.missing())
-                            + " the new configuration has no responsive majority, and the cluster would stop permanently;" + " restart the missing nodes, wait for them to catch up, or remove them first");
+                            + " the new configuration has no responsive majority, and the cluster would stop permanently;"
+                            + " restart the missing nodes, wait for them to catch up, or remove them first");
         } else if (result instanceof Result.SessionExpired) {
             return ApiResponse.line(
                     409,
-                    "the session is unknown or has expired: this attempt had no effect, but an earlier one may have;" + " read the key, and open a new session (POST /v1/sessions)");
+                    "the session is unknown or has expired: this attempt had no effect, but an earlier one may have;"
+                            + " read the key, and open a new session (POST /v1/sessions)");
         } else if (result instanceof Result.Superseded) {
             return ApiResponse.line(
                     409,
-                    "the session has already applied a higher sequence number: this attempt had no effect, but an" + " earlier one may have");
+                    "the session has already applied a higher sequence number: this attempt had no effect, but an"
+                            + " earlier one may have");
         }
         throw new AssertionError(result);
     }

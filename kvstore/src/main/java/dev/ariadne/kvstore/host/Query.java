@@ -28,7 +28,10 @@ final class Query {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             checkArgument(
-                    known.contains(name), "unknown parameter '%s'; this route accepts %s", name, String.join(", ", known));
+                    known.contains(name),
+                    "unknown parameter '%s'; this route accepts %s",
+                    name,
+                    String.join(", ", known));
             String before = values.put(name, equals < 0 ? "" : pair.substring(equals + 1));
             checkArgument(before == null, "parameter '%s' must not be repeated", name);
         }

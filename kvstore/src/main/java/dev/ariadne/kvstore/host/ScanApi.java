@@ -67,7 +67,9 @@ final class ScanApi {
         } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
             return ApiResponse.line(
                     410,
-                    "changes up to revision " + forgotten.oldest() + " are no longer retained: read the current keys (GET" + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
+                    "changes up to revision " + forgotten.oldest()
+                            + " are no longer retained: read the current keys (GET"
+                            + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
         }
         return OutcomeResponses.of(watch, outcome);
     }

@@ -124,12 +124,14 @@ public final class Security {
      */
     void requireFor(Address others, Address clientsAddress) throws IOException {
         if (!files.insecure() && peers == null && !isLoopback(others)) {
-            throw new IOException("listening at " + others + " would let any host connect as a cluster member: set --peer-cert,"
-                    + " --peer-key and --peer-ca, or pass --insecure");
+            throw new IOException(
+                    "listening at " + others + " would let any host connect as a cluster member: set --peer-cert,"
+                            + " --peer-key and --peer-ca, or pass --insecure");
         }
         if (!files.insecure() && users.isEmpty() && !asksForCertificates() && !isLoopback(clientsAddress)) {
-            throw new IOException("listening at " + clientsAddress + " would let any host read and write: set --token-file, or"
-                    + " --tls-cert, --tls-key and --client-ca, or pass --insecure");
+            throw new IOException(
+                    "listening at " + clientsAddress + " would let any host read and write: set --token-file, or"
+                            + " --tls-cert, --tls-key and --client-ca, or pass --insecure");
         }
     }
 

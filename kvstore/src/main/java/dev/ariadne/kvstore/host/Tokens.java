@@ -44,7 +44,9 @@ final class Tokens {
                 if (TOKEN.matcher(token).matches()) {
                     tokens.add(token);
                 } else if (!token.isEmpty()) {
-                    throw new IOException(file + " contains an invalid token: each line must have 16 to 1000 characters from A-Z a-z 0-9 . _ ~ + / -");
+                    throw new IOException(
+                            file
+                                    + " contains an invalid token: each line must have 16 to 1000 characters from A-Z a-z 0-9 . _ ~ + / -");
                 }
             }
         } catch (FileSystemException e) {

@@ -108,7 +108,8 @@ final class V1Api {
             default ->
                 ApiResponse.line(
                                 404,
-                                "unknown path " + path + "; the routes are kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
+                                "unknown path " + path
+                                        + "; the routes are kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
                                         + " rpc and batch under /v1/")
                         .atOnce();
         };
@@ -202,7 +203,9 @@ final class V1Api {
             }
             return parts[1].equals("lead") ? members.lead(id) : members.promote(id);
         }
-        return ApiResponse.line(404, "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
+        return ApiResponse.line(
+                        404,
+                        "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
                 .atOnce();
     }
 
@@ -214,8 +217,8 @@ final class V1Api {
     private CompletableFuture<ApiResponse> snapshot(String query) {
         Query.none(query);
         return backend.snapshot()
-                .thenApply(found -> found.map(download ->
-                                ApiResponse.parts(download.parts()).with("Revision", Long.toString(download.revision())))
+                .thenApply(found -> found.map(download -> ApiResponse.parts(download.parts())
+                                .with("Revision", Long.toString(download.revision())))
                         .orElseGet(() -> ApiResponse.line(
                                         503,
                                         "this node cannot confirm the commit index, or is serving too many snapshots")

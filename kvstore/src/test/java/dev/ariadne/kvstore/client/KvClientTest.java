@@ -87,7 +87,9 @@ class KvClientTest {
         Send second = sentAfterPause();
         assertThat(second.request().body()).isEqualTo(first.request().body());
         assertThat(second.to()).isNotEqualTo(first.to());
-        assertThat(outcome(done(first, WRITTEN))).as("the first attempt had arrived").isEqualTo(new Outcome.Done(WRITTEN));
+        assertThat(outcome(done(first, WRITTEN)))
+                .as("the first attempt had arrived")
+                .isEqualTo(new Outcome.Done(WRITTEN));
         assertThat(client.onDisconnected(now, second.to())).isEmpty();
     }
 

@@ -151,19 +151,27 @@ class ApiServerTest implements EmptyBackend {
         get.outcome().complete(new Outcome.Refused(KvReply.Reason.BUSY));
         assertThat(client.answer()).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1\r\n");
         client.send("GET /\u00e9 HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(ISO_8859_1));
-        assertThat(client.answer()).startsWith("HTTP/1.1 400 ").endsWith("must begin with a slash and be valid UTF-8\n");
+        assertThat(client.answer())
+                .startsWith("HTTP/1.1 400 ")
+                .endsWith("must begin with a slash and be valid UTF-8\n");
     }
 
     @Test
     void malformed_request_gets_a_one_line_error_and_the_connection_closes() throws IOException {
         refused("nonsense\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request: ");
         refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the request target must begin with a slash");
-        refused("GET /a HTTP/2.0\r\n\r\n", "505 HTTP Version Not Supported", "this server supports HTTP/1.1, not HTTP/2.0");
+        refused(
+                "GET /a HTTP/2.0\r\n\r\n",
+                "505 HTTP Version Not Supported",
+                "this server supports HTTP/1.1, not HTTP/2.0");
         refused("GET /a HTTP/1.1\r\nExpect: miracles\r\n\r\n", "417 Expectation Failed", "the only supported Expect");
         refused("GET /" + "a".repeat(300) + " HTTP/1.1\r\n\r\n", "414 ", "the request line exceeds 256 bytes");
         refused("GET /a HTTP/1.1\r\nA: " + "b".repeat(600) + "\r\n\r\n", "431 ", "the headers exceed 512 bytes");
         refused("PUT /a HTTP/1.1\r\nContent-Length: -1\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request");
-        refused("PUT /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n", "400 Bad Request", "malformed HTTP/1.1 request");
+        refused(
+                "PUT /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n",
+                "400 Bad Request",
+                "malformed HTTP/1.1 request");
         assertThat(asked).isEmpty();
     }
 
@@ -225,7 +233,9 @@ class ApiServerTest implements EmptyBackend {
                 .endsWith("{\"error\":\"too-slow\",\"message\":\"the request took too long to arrive\"}\n");
         idle.send("GET /a HTTP/1.1\r\n\r\n");
         assertThat(idle.answer()).endsWith("value");
-        assertThat(idle.isClosed()).as("an idle connection is closed without a response").isTrue();
+        assertThat(idle.isClosed())
+                .as("an idle connection is closed without a response")
+                .isTrue();
     }
 
     @Test
@@ -239,7 +249,9 @@ class ApiServerTest implements EmptyBackend {
         assertThat(asked.poll(35, TimeUnit.SECONDS))
                 .as("the next request waits until the first response is read")
                 .isNull();
-        assertThat(client.in.readAllBytes().length).as("the response is truncated").isLessThan(16 << 20);
+        assertThat(client.in.readAllBytes().length)
+                .as("the response is truncated")
+                .isLessThan(16 << 20);
     }
 
     @Test
@@ -349,8 +361,7 @@ class ApiServerTest implements EmptyBackend {
         HttpConnection.Shared shared =
                 new HttpConnection.Shared(new HttpApi(this), Security.NONE.access(new Address("127.0.0.1", 0)), LIMITS);
         for (boolean stops : new boolean[] {false, true}) {
-            EmbeddedChannel channel =
-                    ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+            EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
             channel.writeInbound(Unpooled.copiedBuffer(
                     "GET /a HTTP/1.1\r\nHost: a\r\n\r\nGET /b HTTP/1.1\r\nHost: a\r\n\r\n", ISO_8859_1));
             Asked first = asked.take();

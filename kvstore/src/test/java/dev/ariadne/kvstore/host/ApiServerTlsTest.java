@@ -63,8 +63,7 @@ class ApiServerTlsTest implements EmptyBackend {
                     .contains("content-type: application/json", "connection: close\r\n")
                     .endsWith("\"this port speaks HTTPS, not plain HTTP: use https://\"}\n");
         }
-        String line =
-                "a client at 127.0.0.1 sent plain HTTP to the client port, which requires HTTPS (--tls-cert)";
+        String line = "a client at 127.0.0.1 sent plain HTTP to the client port, which requires HTTPS (--tls-cert)";
         assertThat(complaints).containsExactly(line);
         Thread.sleep(10_000);
         assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(100_000)))

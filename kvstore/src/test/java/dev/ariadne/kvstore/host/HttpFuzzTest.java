@@ -64,8 +64,7 @@ class HttpFuzzTest implements EmptyBackend {
 
     /** Sends the input, and throws if the server responds with a 4xx status. */
     private static void talk(HttpConnection.Shared shared, byte[] input) throws CodecException {
-        EmbeddedChannel channel =
-                ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+        EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         StringBuilder answers = new StringBuilder();
         try {
             channel.writeInbound(Unpooled.wrappedBuffer(input));

@@ -127,7 +127,8 @@ class KvNodeTest extends KvNodeFixture {
         refuses(
                 config(1, elsewhere),
                 data(1) + " belongs to node 1 of a cluster with different addresses than " + elsewhere + ": " + cluster
-                        + ". If this is the wrong directory, select another with --data. If all addresses have changed," + " create a single-node cluster");
+                        + ". If this is the wrong directory, select another with --data. If all addresses have changed,"
+                        + " create a single-node cluster");
     }
 
     @Test

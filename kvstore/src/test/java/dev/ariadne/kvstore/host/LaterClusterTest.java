@@ -52,8 +52,7 @@ class LaterClusterTest extends KvNodeFixture {
     }
 
     @Test
-    void leader_with_an_id_unknown_to_the_earlier_cluster_also_survives_its_node()
-            throws Exception {
+    void leader_with_an_id_unknown_to_the_earlier_cluster_also_survives_its_node() throws Exception {
         beginAgainWithoutThree();
         Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
         List<Address> all = List.of(cluster.get(0), cluster.get(1), cluster.get(2), four);

@@ -87,7 +87,9 @@ class PeerCallsTest {
                 assertThat(thirdReply.get()).isEqualTo(new KvReply.Unknown(third.id()));
             }
             answer(peer, "401 Unauthorized", Bytes.EMPTY);
-            assertThat(secondReply.get()).as("a 401 means that the request had no effect").isInstanceOf(KvReply.Refused.class);
+            assertThat(secondReply.get())
+                    .as("a 401 means that the request had no effect")
+                    .isInstanceOf(KvReply.Refused.class);
         }
     }
 

@@ -53,7 +53,9 @@ class RequestBridgeTest implements NodeLoop.Node, RequestBridge.Server {
         CompletableFuture<Integer> pending =
                 replies.get(0).thenApply(given -> front.pendingTasks()); // no other task delivers replies
         loop.start(this);
-        assertThat(last.get(0).get()).as("on the event loop, before the other replies").isTrue();
+        assertThat(last.get(0).get())
+                .as("on the event loop, before the other replies")
+                .isTrue();
         assertThat(pending.get()).isZero();
         for (int i = 0; i < 3; i++) {
             assertThat(replies.get(i).get()).isEqualTo(new KvReply.Unknown(new RequestId(1, i + 1)));

@@ -132,8 +132,12 @@ class SecureNodesTest extends KvNodeFixture {
         assertThat(client.execute(new Put(key, Bytes.utf8("v")))).isInstanceOf(Done.class);
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
-        denied("403: .*requires an administrator's token.*", () -> client.execute(new TransferLeadership(NodeId.of(1))));
-        assertThat(client.execute(new Get(key))).as("the client is still usable").isInstanceOf(Done.class);
+        denied(
+                "403: .*requires an administrator's token.*",
+                () -> client.execute(new TransferLeadership(NodeId.of(1))));
+        assertThat(client.execute(new Get(key)))
+                .as("the client is still usable")
+                .isInstanceOf(Done.class);
     }
 
     @Test
@@ -293,8 +297,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     @Test
-    void node_that_cannot_verify_its_leader_is_not_ready_and_names_the_certificate_and_address()
-            throws Exception {
+    void node_that_cannot_verify_its_leader_is_not_ready_and_names_the_certificate_and_address() throws Exception {
         start(secured(config(1, cluster), security(ours.sign("node-1"), ours.signForElsewhere("store"), ours)));
         start(secured(2, ours.sign("node-2")));
         start(secured(3, ours.sign("node-3")));
@@ -341,7 +344,8 @@ class SecureNodesTest extends KvNodeFixture {
                 .hasMessageContaining("No subject alternative names matching");
         assertThatThrownBy(() -> askNodeOne(theirs.signForElsewhere("node-1"), ours))
                 .hasMessageContaining("was rejected: PKIX");
-        assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours)).hasMessageContaining("was rejected: PKIX");
+        assertThatThrownBy(() -> askNodeOne(ours.signExpired("node-1"), ours))
+                .hasMessageContaining("was rejected: PKIX");
     }
 
     /** Sends a request to node 1 with the TLS settings of node 3, which trusts the given CA for HTTPS certificates. */

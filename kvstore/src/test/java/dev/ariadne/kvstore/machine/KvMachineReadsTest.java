@@ -160,7 +160,9 @@ class KvMachineReadsTest {
         assertThat(update(new IfRevision(0, a))).isEqualTo(new Result.RevisionDiffers(3));
         assertThat(update(new IfRevision(2, new Delete(key)))).isEqualTo(new Result.RevisionDiffers(3));
         assertThat(machine.read(new KvOperation.Get(key))).isEqualTo(new Result.Value(Bytes.utf8("a"), 3));
-        assertThat(update(a)).as("writing the same value creates a new revision").isEqualTo(new Result.Written(6));
+        assertThat(update(a))
+                .as("writing the same value creates a new revision")
+                .isEqualTo(new Result.Written(6));
         assertThat(update(new IfRevision(3, new Delete(key)))).isEqualTo(new Result.RevisionDiffers(6));
         assertThat(update(new IfRevision(6, new Delete(key)))).isEqualTo(new Result.Deleted(true));
         assertThat(machine.read(new KvOperation.Get(key))).isEqualTo(new Result.Value(null, 0));
