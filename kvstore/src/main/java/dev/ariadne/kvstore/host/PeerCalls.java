@@ -259,7 +259,7 @@ final class PeerCalls implements AsyncCalls {
         }
         String reason = telling.getMessage() == null ? "the peer closed the connection" : telling.getMessage();
         return "cannot forward requests to " + address + ", because the TLS handshake failed: " + reason
-                + ". That node's --tls-cert must contain this address and be signed by --tls-ca";
+                + ". That node's certificate (--tls-cert) must contain this address and be signed by --tls-ca";
     }
 
     /** One connection and its call in flight. Calls are processed only on the connection's event loop. */
