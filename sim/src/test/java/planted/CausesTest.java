@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Cause.Kind;
+import dev.ariadne.sim.story.Causes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,13 @@ class CausesTest {
     void buffered_write_is_attributed_to_its_flush() {
         assertThat(explain(FileBugs.class, "flushed_writer", Kind.UNSYNCED_DATA, "flush"))
                 .contains("the file was never synced");
+    }
+
+    @Test
+    void write_through_a_library_is_attributed_to_the_users_call() {
+        assertThat(explain(FileBugs.class, "write_by_a_library_and_power_loss_after_a_kill", Kind.UNSYNCED_DATA))
+                .contains("Power loss on db at 1.000 s", "(in a library at CharSink.java:")
+                .contains("last written at " + SourceLines.of(FileBugs.class, "library") + ",");
     }
 
     @Test
@@ -90,6 +98,12 @@ class CausesTest {
     @Test
     void harmless_retry_is_not_a_cause() {
         assertUnexplained(NetworkBugs.class, "unrelated_failure_after_harmless_retries", "something else");
+    }
+
+    @Test
+    void retry_becomes_a_cause_if_shrinking_has_kept_its_fault() {
+        TracedRun run = TracedRun.of(NetworkBugs.class, "unrelated_failure_after_harmless_retries", 1);
+        assertThat(Causes.of(run.chronicle(), true)).extracting(Cause::kind).startsWith(Kind.LOST_RESPONSE);
     }
 
     @Test

@@ -9,6 +9,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
@@ -91,6 +92,21 @@ class FileBugs {
             out.write("row-1\n");
             out.flush(); // cause: flush
         });
+        assertThat(db.read("data.db")).contains("row-1");
+    }
+
+    void write_by_a_library_and_power_loss_after_a_kill(Sim sim) {
+        sim.diskModel(DiskModel.EXT4);
+        Machine db = sim.machine("db");
+        db.write("data.db", "");
+        db.run(() -> {
+            MoreFiles.asCharSink(DATA, UTF_8).write("row-1\n"); // cause: library
+            Thread.sleep(10_000);
+        });
+        sim.runFor(ofMillis(500));
+        db.kill();
+        sim.runFor(ofMillis(500));
+        db.powerOff();
         assertThat(db.read("data.db")).contains("row-1");
     }
 

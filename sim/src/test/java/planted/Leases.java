@@ -53,7 +53,7 @@ public final class Leases {
                 } catch (IOException e) {
                     System.out.println("will try again: " + e);
                 }
-                Thread.sleep(50);
+                Thread.sleep(150);
             }
         }
 

@@ -81,9 +81,9 @@ class SixBugs {
     void reports_are_stored_in_the_order_of_their_leases(Sim sim) {
         Machine leases = sim.server("leases", Leases.class, isCorrected()).readyOnPort(Lines.PORT);
         Cluster workers = sim.cluster("worker", 2, Leases.Worker.class);
-        sim.client("clock", () -> Thread.sleep(5_000));
+        sim.client("clock", () -> Thread.sleep(4_000));
 
-        sim.run(Faults.of(PAUSE).on(workers.machines()).during(ofSeconds(4)).every(ofMillis(500)).lasting(ofSeconds(3)));
+        sim.run(Faults.of(PAUSE).on(workers.machines()).during(ofSeconds(3)).every(ofMillis(500)).lasting(ofSeconds(3)));
 
         assertThat(leases.read("reports.txt").lines().map(Integer::valueOf).toList())
                 .isNotEmpty()

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.base.CharMatcher;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,9 +29,15 @@ final class Excerpts {
         return OUTER_LINE_BREAKS.matcher(text.strip()).replaceAll("");
     }
 
-    /** Returns the start of an excerpt's payload in quotation marks. */
+    /** Returns the start of an excerpt's payload in quotation marks, or "binary data". */
     static String quote(String excerpt) {
-        return '"' + clip(payload(excerpt), QUOTED_MAX) + '"';
+        return isBinary(excerpt) ? "binary data" : '"' + clip(payload(excerpt), QUOTED_MAX) + '"';
+    }
+
+    /** Returns whether most of the payload is unprintable. */
+    static boolean isBinary(String excerpt) {
+        String payload = payload(excerpt);
+        return 2 * CharMatcher.is('.').countIn(payload) > payload.length();
     }
 
     /** Returns the first line of a text, abbreviated to the given length. */

@@ -236,7 +236,7 @@ final class FileLosses {
                 run.failureQuotes(excerpt)
                         || lostWrites.stream().limit(QUOTED_WRITES_MAX).anyMatch(write -> run.failureQuotes(write.text())),
                 30);
-        if (!excerpt.isEmpty()) {
+        if (!excerpt.isEmpty() && !Excerpts.isBinary(excerpt)) {
             finding.detail("the lost data begins with " + Excerpts.quote(excerpt));
         }
     }
@@ -248,7 +248,7 @@ final class FileLosses {
     private void addConsequences(Activity first, boolean wasAboutToBeSaved, @Nullable Activity look) {
         List<Activity> responses = run.after(first)
                 .takeWhile(next -> next.number() < loss.number())
-                .filter(next -> next.machine() == loss.machine() && next.kind() == Kind.RESPONSE)
+                .filter(next -> next.machine() == loss.machine() && next.kind() == Kind.RESPONSE && next.peer() != loss.machine())
                 .toList();
         Optional<Activity> bySameThread = responses.stream()
                 .filter(response -> response.origin().thread().equals(first.origin().thread()))

@@ -37,11 +37,15 @@ final class Finding {
         return new Cause(kind, main.machine(), main.time(), summary, details, ordered, score);
     }
 
-    /** Returns an activity's source line and thread. A line in a helper method says little, so its caller is included. */
+    /** Returns an activity's source line and thread. One line often says little, so the library that it calls, or else its caller, is included. */
     static String where(Activity activity) {
         Origin origin = activity.origin();
         if (origin.frames().isEmpty()) {
             return "an unknown line" + (origin.thread().isEmpty() ? "" : ", " + origin);
+        }
+        StackTraceElement library = origin.library();
+        if (library != null) {
+            return origin + " (in a library at " + Origin.line(library) + ")";
         }
         return origin.frames().stream()
                 .map(Origin::line)

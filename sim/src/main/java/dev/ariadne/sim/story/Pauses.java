@@ -4,7 +4,6 @@ import com.google.common.collect.Iterables;
 import dev.ariadne.sim.story.Disruptions.Pause;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
-import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +19,9 @@ final class Pauses {
     /** A process that has run this long after a pause has had time to notice it. */
     private static final long WINDOW_NANOS = 1_000_000_000;
 
+    /** Bounds the work for a long run. The latest pauses are examined. */
+    private static final int EXAMINED_MAX = 50;
+
     private static final long IDLE_NANOS = 200_000_000;
     private static final int EFFECTS_MAX = 10;
 
@@ -30,7 +32,8 @@ final class Pauses {
                 .filter(activity -> activity.kind().isEffect())
                 .toList();
         List<Cause> found = new ArrayList<>();
-        for (Pause pause : run.disruptions.pauses()) {
+        List<Pause> pauses = run.disruptions.pauses();
+        for (Pause pause : pauses.subList(Math.max(0, pauses.size() - EXAMINED_MAX), pauses.size())) {
             boolean hasResumed = pause.end() != Long.MAX_VALUE
                     && run.disruptions.since(pause.end(), pause.machine(), "crash").stream()
                             .noneMatch(crash -> crash.time() == pause.end());
@@ -86,11 +89,7 @@ final class Pauses {
         return one.kind() == other.kind()
                 && (one.kind() == Kind.RESPONSE || one.target().equals(other.target()))
                 && !one.origin().frames().isEmpty()
-                && lines(one).equals(lines(other));
-    }
-
-    private static List<String> lines(Activity activity) {
-        return activity.origin().frames().stream().map(Origin::line).toList();
+                && one.origin().frames().equals(other.origin().frames());
     }
 
     /** Returns the record that the effect's thread had last read the clock before this pause, or null. */

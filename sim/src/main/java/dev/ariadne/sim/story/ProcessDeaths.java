@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.base.Splitter;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
@@ -107,7 +108,11 @@ final class ProcessDeaths {
     }
 
     private static void describe(Activity uncaught, Finding finding) {
-        finding.detail(Excerpts.clip(uncaught.text(), LINE_LENGTH_MAX), uncaught);
+        List<String> chain = Splitter.on(", caused by ").limit(2).splitToList(uncaught.text());
+        finding.detail(Excerpts.clip(chain.get(0), LINE_LENGTH_MAX), uncaught);
+        if (chain.size() > 1) {
+            finding.detail("caused by " + Excerpts.clip(chain.get(1), LINE_LENGTH_MAX));
+        }
         finding.detail("thrown at " + Finding.where(uncaught));
     }
 

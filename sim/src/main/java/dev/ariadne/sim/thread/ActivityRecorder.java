@@ -85,7 +85,7 @@ public final class ActivityRecorder implements ActivityLog {
         // its files.
         boolean isQueued = kind.category() == Category.FILE
                 ? own.frames().isEmpty()
-                : kind == Kind.CONNECT || kind == Kind.REQUEST || kind == Kind.RESPONSE;
+                : kind == Kind.CONNECT || kind == Kind.CLOSE || kind.isEffect();
         return isQueued ? observer.onBehalfOf(own) : own;
     }
 

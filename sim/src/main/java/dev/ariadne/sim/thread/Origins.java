@@ -14,6 +14,9 @@ final class Origins {
     private final Predicate<String> isUserClass;
     private final Map<String, Boolean> userClasses = new HashMap<>();
 
+    /** Lets the many activities of one source line share their frames. */
+    private final Map<List<StackTraceElement>, List<StackTraceElement>> known = new HashMap<>();
+
     /** @param isUserClass whether a class, given by name, belongs to the user's code and not to a library */
     Origins(Predicate<String> isUserClass) {
         this.isUserClass = isUserClass;
@@ -24,14 +27,18 @@ final class Origins {
         List<StackTraceElement> user = new ArrayList<>();
         List<StackTraceElement> library = new ArrayList<>();
         for (StackTraceElement frame : stack) {
-            if (isOfProgram(frame)) {
-                List<StackTraceElement> frames = isUser(frame.getClassName()) ? user : library;
-                if (frames.size() < FRAMES_MAX) {
-                    frames.add(frame);
-                }
+            if (!isOfProgram(frame) || user.size() == FRAMES_MAX) {
+                continue;
+            }
+            if (isUser(frame.getClassName())) {
+                user.add(frame);
+            } else if (user.isEmpty() && library.size() < FRAMES_MAX) {
+                library.add(frame);
             }
         }
-        return new Origin(thread.thread().getName(), user.isEmpty() ? library : user, false);
+        List<StackTraceElement> frames = known.computeIfAbsent(user.isEmpty() ? library : user, List::copyOf);
+        StackTraceElement called = user.isEmpty() || library.isEmpty() ? null : library.get(0);
+        return new Origin(thread.thread().getName(), frames, false, called);
     }
 
     private static boolean isOfProgram(StackTraceElement frame) {

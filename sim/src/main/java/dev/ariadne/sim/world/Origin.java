@@ -1,6 +1,7 @@
 package dev.ariadne.sim.world;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The thread and the source line that performed an {@link Activity}.
@@ -9,13 +10,19 @@ import java.util.List;
  * @param frames the innermost stack frames of the user's code, or of libraries if the user's code was not involved; may be empty
  * @param isIndirect whether the frames are not from the thread's current stack, but from the code that last gave the thread work, as with
  *     an event loop that writes a queued message
+ * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
  */
-public record Origin(String thread, List<StackTraceElement> frames, boolean isIndirect) {
+public record Origin(
+        String thread, List<StackTraceElement> frames, boolean isIndirect, @Nullable StackTraceElement library) {
     /** The origin of an activity that no thread performed, such as a power loss. */
     public static final Origin NONE = new Origin("", List.of(), false);
 
     public Origin {
         frames = List.copyOf(frames);
+    }
+
+    public Origin(String thread, List<StackTraceElement> frames, boolean isIndirect) {
+        this(thread, frames, isIndirect, null);
     }
 
     /** Returns the source line, such as {@code NoteServer.java:31}, or an empty string if it is unknown. */
