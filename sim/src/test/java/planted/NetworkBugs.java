@@ -31,7 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Failing runs in which requests go wrong in different ways. {@link CausesTest} checks their explanations. */
-@SuppressWarnings({"AddressSelection", "FutureReturnValueIgnored"}) // a machine has one address; periodic tasks never end
+@SuppressWarnings({"AddressSelection", "FutureReturnValueIgnored"
+}) // a machine has one address; periodic tasks never end
 class NetworkBugs {
     private final AtomicInteger orders = new AtomicInteger();
 

@@ -83,7 +83,11 @@ class SixBugs {
         Cluster workers = sim.cluster("worker", 2, Leases.Worker.class);
         sim.client("clock", () -> Thread.sleep(4_000));
 
-        sim.run(Faults.of(PAUSE).on(workers.machines()).during(ofSeconds(3)).every(ofMillis(500)).lasting(ofSeconds(3)));
+        sim.run(Faults.of(PAUSE)
+                .on(workers.machines())
+                .during(ofSeconds(3))
+                .every(ofMillis(500))
+                .lasting(ofSeconds(3)));
 
         assertThat(leases.read("reports.txt").lines().map(Integer::valueOf).toList())
                 .isNotEmpty()

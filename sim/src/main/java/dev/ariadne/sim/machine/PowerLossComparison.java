@@ -133,7 +133,13 @@ final class PowerLossComparison {
         }
         if (lost > 0) {
             int length = old.peek(first, was.clear().limit((int) Math.min(PAGE, lost)));
-            record(Kind.LOST_DATA, path, old.id(), first, lost, ActivityLog.excerpt(was.rewind().limit(length)));
+            record(
+                    Kind.LOST_DATA,
+                    path,
+                    old.id(),
+                    first,
+                    lost,
+                    ActivityLog.excerpt(was.rewind().limit(length)));
             if (leftSize == 0) {
                 record(Kind.LEFT_EMPTY, path, old.id(), 0, 0, "");
             }
@@ -142,6 +148,16 @@ final class PowerLossComparison {
 
     private void record(Kind kind, String path, long id, long position, long bytes, String text) {
         world.trace()
-                .add(world.now(), machine, Origin.NONE, kind, FileActivities.nameOf(path), 0, id, position, bytes, text);
+                .add(
+                        world.now(),
+                        machine,
+                        Origin.NONE,
+                        kind,
+                        FileActivities.nameOf(path),
+                        0,
+                        id,
+                        position,
+                        bytes,
+                        text);
     }
 }

@@ -63,7 +63,17 @@ final class UnflushedBuffers {
             String name = first.file().currentName();
             String excerpt = ActivityLog.excerpt(first.pending());
             host.trace()
-                    .add(host.worldNow(), host.id(), first.creation(), Activity.Kind.LOST_BUFFER, name, 0, id, 0, bytes, excerpt);
+                    .add(
+                            host.worldNow(),
+                            host.id(),
+                            first.creation(),
+                            Activity.Kind.LOST_BUFFER,
+                            name,
+                            0,
+                            id,
+                            0,
+                            bytes,
+                            excerpt);
         });
     }
 }

@@ -51,8 +51,8 @@ public final class Causes {
         List<Cause> likely = new ArrayList<>();
         Set<Cause.Kind> seen = EnumSet.noneOf(Cause.Kind.class);
         for (Cause cause : found) {
-            boolean isStrong =
-                    cause.score() >= Math.max(SCORE_MIN, SHARE_MIN * found.get(0).score());
+            boolean isStrong = cause.score()
+                    >= Math.max(SCORE_MIN, SHARE_MIN * found.get(0).score());
             if (isStrong && likely.size() < CAUSES_MAX && seen.add(cause.kind())) {
                 likely.add(cause);
             }

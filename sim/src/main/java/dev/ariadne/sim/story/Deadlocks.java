@@ -28,12 +28,14 @@ final class Deadlocks {
         if (waits.size() > THREADS_MAX) {
             finding.detail("and " + Sentences.count(waits.size() - THREADS_MAX, "more thread"));
         }
-        List<String> threads = waits.stream().map(wait -> wait.origin().thread()).toList();
+        List<String> threads =
+                waits.stream().map(wait -> wait.origin().thread()).toList();
         boolean isCycle = waits.size() > 1 && waits.stream().allMatch(wait -> threads.contains(wait.text()));
         String what = isCycle
                 ? waits.size() + " threads each wait for a lock that another of them holds."
                 : Sentences.count(waits.size(), "thread") + " can never be woken.";
-        String summary = "Deadlock on " + run.name(first.machine()) + " at " + Sentences.seconds(first.time()) + ": " + what;
+        String summary =
+                "Deadlock on " + run.name(first.machine()) + " at " + Sentences.seconds(first.time()) + ": " + what;
         return List.of(finding.cause(Cause.Kind.DEADLOCK, first, summary));
     }
 

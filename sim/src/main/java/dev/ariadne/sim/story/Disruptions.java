@@ -50,7 +50,8 @@ final class Disruptions {
                 case "start", "inspect" -> ofMachines.add(event);
                 default -> {
                     if (NETWORK.containsKey(event.kind())) {
-                        packets.computeIfAbsent(key(event.kind(), event.subject(), event.object()), any -> new TreeSet<>())
+                        packets.computeIfAbsent(
+                                        key(event.kind(), event.subject(), event.object()), any -> new TreeSet<>())
                                 .add(event.time());
                     }
                 }
@@ -59,8 +60,12 @@ final class Disruptions {
         pausedSince.forEach((machine, start) -> pauses.add(new Pause(machine.intValue(), start, Long.MAX_VALUE)));
         if (faults == 0) { // the test may have caused faults by itself
             faults = pauses.size()
-                    + ofMachines.stream().filter(event -> event.kind().equals("crash")).count()
-                    + packets.keySet().stream().filter(key -> key.startsWith("cut")).count();
+                    + ofMachines.stream()
+                            .filter(event -> event.kind().equals("crash"))
+                            .count()
+                    + packets.keySet().stream()
+                            .filter(key -> key.startsWith("cut"))
+                            .count();
         }
     }
 
@@ -109,11 +114,14 @@ final class Disruptions {
             }
         }
         if (latest != null && !latest.kind().equals("start")) {
-            String what = latest.isPowerLoss() ? " lost power" : latest.kind().equals("halt") ? " exited" : " was killed";
+            String what =
+                    latest.isPowerLoss() ? " lost power" : latest.kind().equals("halt") ? " exited" : " was killed";
             return Optional.of(chronicle.nameOf(server) + what + " at " + Sentences.seconds(latest.time()));
         }
         for (Pause pause : pauses) {
-            if ((pause.machine() == server || pause.machine() == client) && pause.start() <= to && pause.end() >= from) {
+            if ((pause.machine() == server || pause.machine() == client)
+                    && pause.start() <= to
+                    && pause.end() >= from) {
                 String until = pause.end() == Long.MAX_VALUE ? " on" : " to " + Sentences.seconds(pause.end());
                 return Optional.of(chronicle.nameOf(pause.machine()) + " was paused from "
                         + Sentences.seconds(pause.start()) + until);

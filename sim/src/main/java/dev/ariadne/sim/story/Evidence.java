@@ -91,7 +91,8 @@ final class Evidence {
 
     /** Returns whether the failure's message quotes a line or an identifier from an excerpt of data. */
     boolean failureQuotes(String excerpt) {
-        for (String line : Splitter.on("\\n").trimResults().split(Excerpts.payload(excerpt).replace("\\r", ""))) {
+        for (String line :
+                Splitter.on("\\n").trimResults().split(Excerpts.payload(excerpt).replace("\\r", ""))) {
             if ((line.length() >= 4 && failureContains(line))
                     || IDENTIFIER.matcher(line).results().anyMatch(word -> failureContains(word.group()))) {
                 return true;

@@ -111,7 +111,9 @@ final class Exchange {
             if (activity.machine() == connection.firstEntry().getValue().client()) {
                 atClient(activity, connection);
             } else if (activity.kind() == Kind.RECEIVE) {
-                Exchange read = connection.lowerEntry(activity.position() + activity.bytes()).getValue();
+                Exchange read = connection
+                        .lowerEntry(activity.position() + activity.bytes())
+                        .getValue();
                 read.delivery = activity;
                 lastDelivered.put(activity.id(), read);
             } else if (activity.kind() == Kind.RESPONSE) {
@@ -148,7 +150,8 @@ final class Exchange {
         /** The future probably stood for the machine's latest outstanding request. */
         void futureTimedOut(Activity timeout) {
             recent().stream()
-                    .filter(exchange -> exchange.client() == timeout.machine() && !exchange.isAnswered && exchange.end == null)
+                    .filter(exchange ->
+                            exchange.client() == timeout.machine() && !exchange.isAnswered && exchange.end == null)
                     .findFirst()
                     .ifPresent(exchange -> exchange.end = timeout);
         }
@@ -160,11 +163,18 @@ final class Exchange {
                     continue;
                 }
                 boolean isAtServer = exchange.server() == activity.machine() && exchange.client() == activity.peer();
-                boolean isAtClient = exchange.client() == activity.machine() && exchange.request.target().equals(activity.target());
-                if (isAtServer && !isSent && exchange.delivery == null && exchange.requestText.equals(activity.text())) {
+                boolean isAtClient = exchange.client() == activity.machine()
+                        && exchange.request.target().equals(activity.target());
+                if (isAtServer
+                        && !isSent
+                        && exchange.delivery == null
+                        && exchange.requestText.equals(activity.text())) {
                     exchange.delivery = activity;
                     return;
-                } else if (isAtServer && isSent && exchange.delivery != null && exchange.response == null
+                } else if (isAtServer
+                        && isSent
+                        && exchange.delivery != null
+                        && exchange.response == null
                         && exchange.delivery.target().equals(activity.target())) {
                     exchange.addToResponse(activity);
                     return;

@@ -99,7 +99,8 @@ final class FileHistory {
             mapping = activity;
         } else if (kind == Kind.SYNC) {
             if (!unsynced.isEmpty()) {
-                longestSyncDelay = Math.max(longestSyncDelay, activity.time() - unsynced.get(0).time());
+                longestSyncDelay = Math.max(
+                        longestSyncDelay, activity.time() - unsynced.get(0).time());
             }
             unsynced.clear();
             lastSync = activity;

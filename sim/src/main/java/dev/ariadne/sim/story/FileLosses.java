@@ -112,7 +112,9 @@ final class FileLosses {
         Activity naming = history.naming;
         if (loss.kind() == Kind.LOST_DATA) {
             return data(look);
-        } else if (naming == null || isDirectoryLost() || loss.text().equals("reappeared") != (naming.kind() == Kind.DELETE)) {
+        } else if (naming == null
+                || isDirectoryLost()
+                || loss.text().equals("reappeared") != (naming.kind() == Kind.DELETE)) {
             return Optional.empty(); // a side effect of another loss, such as the old name of a lost rename
         } else if (naming.kind() == Kind.CREATE && loss.bytes() > 0 && hasUnsyncedData()) {
             return data(look);
@@ -133,7 +135,8 @@ final class FileLosses {
 
     private boolean isDirectoryLost() {
         return simultaneous()
-                .anyMatch(other -> other.kind() == Kind.LOST_NAME && other.target().equals(FileHistory.directoryOf(path)));
+                .anyMatch(other ->
+                        other.kind() == Kind.LOST_NAME && other.target().equals(FileHistory.directoryOf(path)));
     }
 
     private String powerLoss() {
@@ -151,17 +154,22 @@ final class FileLosses {
         Activity sync = history.lastSync;
         String synced = sync == null
                 ? "the file was never synced"
-                : "the file was last synced at " + Sentences.seconds(sync.time()) + ", at " + sync.origin().line();
+                : "the file was last synced at " + Sentences.seconds(sync.time()) + ", at "
+                        + sync.origin().line();
         String written = lost.isEmpty() ? "written through a memory mapping created at " : "last written at ";
         finding.detail(written + Finding.where(last) + "; " + synced, last);
 
         Optional<Activity> rename = history.prematureRename();
         rename.ifPresent(move -> finding.detail(
-                "renamed from " + move.target() + " at " + Finding.where(move) + ", without a sync of the file before it", move));
+                "renamed from " + move.target() + " at " + Finding.where(move)
+                        + ", without a sync of the file before it",
+                move));
         if (loss.kind() == Kind.LOST_NAME) {
             finding.detail("the file's directory entry was lost as well");
         }
-        String excerpt = loss.kind() == Kind.LOST_DATA ? loss.text() : lost.isEmpty() ? "" : lost.get(0).text();
+        String excerpt = loss.kind() == Kind.LOST_DATA
+                ? loss.text()
+                : lost.isEmpty() ? "" : lost.get(0).text();
         addExcerpt(excerpt, lost);
         Activity first = lost.isEmpty() ? (sync != null && sync.number() > last.number() ? sync : last) : lost.get(0);
         boolean isSyncDue = history.syncInFlight != null || loss.time() - first.time() <= history.longestSyncDelay;
@@ -170,10 +178,14 @@ final class FileLosses {
         boolean isEmpty = simultaneous().anyMatch(other -> other.kind() == Kind.LEFT_EMPTY && other.id() == loss.id());
         String bytes = Sentences.count(loss.bytes(), "byte");
         String summary = rename.isPresent()
-                ? " left " + path + (isEmpty ? " empty" : " without " + bytes) + ": the file was renamed before its data was synced."
-                : " discarded " + bytes + " of " + path + " that " + (loss.bytes() == 1 ? "was" : "were") + " never synced.";
-        return Optional.of(
-                finding.cause(rename.isPresent() ? Cause.Kind.UNSYNCED_RENAME : Cause.Kind.UNSYNCED_DATA, loss, powerLoss() + summary));
+                ? " left " + path + (isEmpty ? " empty" : " without " + bytes)
+                        + ": the file was renamed before its data was synced."
+                : " discarded " + bytes + " of " + path + " that " + (loss.bytes() == 1 ? "was" : "were")
+                        + " never synced.";
+        return Optional.of(finding.cause(
+                rename.isPresent() ? Cause.Kind.UNSYNCED_RENAME : Cause.Kind.UNSYNCED_DATA,
+                loss,
+                powerLoss() + summary));
     }
 
     private Cause entry(Activity naming, @Nullable Activity look) {
@@ -181,15 +193,19 @@ final class FileLosses {
         boolean isCreation = naming.kind() == Kind.CREATE;
         String directory = path.startsWith("/") ? path.substring(0, path.lastIndexOf('/')) : "/";
         finding.detail(
-                (isRename ? "renamed" : isCreation ? "created" : "deleted") + " at " + Finding.where(naming) + "; the directory "
-                        + directory + (history.syncsDirectory ? " was not synced after that" : " was never synced"),
+                (isRename ? "renamed" : isCreation ? "created" : "deleted") + " at " + Finding.where(naming)
+                        + "; the directory " + directory
+                        + (history.syncsDirectory ? " was not synced after that" : " was never synced"),
                 naming);
         Activity write = history.lastWrite;
         if (isRename && write != null && !history.unsynced.isEmpty()) {
-            finding.detail("the file's data, last written at " + write.origin().line() + ", was not synced either", write);
+            finding.detail(
+                    "the file's data, last written at " + write.origin().line() + ", was not synced either", write);
         }
         finding.detail("afterwards, " + path
-                + (loss.text().equals("missing") ? " did not exist" : loss.text().equals("reverted") ? " had older contents" : " existed again"));
+                + (loss.text().equals("missing")
+                        ? " did not exist"
+                        : loss.text().equals("reverted") ? " had older contents" : " existed again"));
         finding.score(write != null && run.failureQuotes(write.text()), 30);
         addConsequences(naming, history.syncInFlight != null, look);
         String change = isRename
@@ -198,7 +214,8 @@ final class FileLosses {
         Cause.Kind kind = isRename
                 ? Cause.Kind.UNSYNCED_RENAME
                 : isCreation ? Cause.Kind.UNSYNCED_CREATION : Cause.Kind.UNSYNCED_DELETION;
-        return finding.cause(kind, loss, powerLoss() + " undid the " + change + ", because its directory was not synced.");
+        return finding.cause(
+                kind, loss, powerLoss() + " undid the " + change + ", because its directory was not synced.");
     }
 
     private Optional<Cause> buffer(@Nullable Activity look) {
@@ -213,7 +230,8 @@ final class FileLosses {
         finding.detail("the buffer was created at " + Finding.where(loss) + "; "
                 + (flush == null
                         ? "it was never flushed"
-                        : "it was last flushed at " + Sentences.seconds(flush.time()) + ", at " + flush.origin().line()));
+                        : "it was last flushed at " + Sentences.seconds(flush.time()) + ", at "
+                                + flush.origin().line()));
         addExcerpt(loss.text(), List.of());
         Activity since = flush != null
                 ? flush
@@ -234,7 +252,9 @@ final class FileLosses {
     private void addExcerpt(String excerpt, List<Activity> lostWrites) {
         finding.score(
                 run.failureQuotes(excerpt)
-                        || lostWrites.stream().limit(QUOTED_WRITES_MAX).anyMatch(write -> run.failureQuotes(write.text())),
+                        || lostWrites.stream()
+                                .limit(QUOTED_WRITES_MAX)
+                                .anyMatch(write -> run.failureQuotes(write.text())),
                 30);
         if (!excerpt.isEmpty() && !Excerpts.isBinary(excerpt)) {
             finding.detail("the lost data begins with " + Excerpts.quote(excerpt));
@@ -248,10 +268,13 @@ final class FileLosses {
     private void addConsequences(Activity first, boolean wasAboutToBeSaved, @Nullable Activity look) {
         List<Activity> responses = run.after(first)
                 .takeWhile(next -> next.number() < loss.number())
-                .filter(next -> next.machine() == loss.machine() && next.kind() == Kind.RESPONSE && next.peer() != loss.machine())
+                .filter(next -> next.machine() == loss.machine()
+                        && next.kind() == Kind.RESPONSE
+                        && next.peer() != loss.machine())
                 .toList();
         Optional<Activity> bySameThread = responses.stream()
-                .filter(response -> response.origin().thread().equals(first.origin().thread()))
+                .filter(response ->
+                        response.origin().thread().equals(first.origin().thread()))
                 .findFirst();
         if (wasAboutToBeSaved && bySameThread.isEmpty()) {
             finding.score(true, -40);
@@ -261,7 +284,9 @@ final class FileLosses {
             finding.detail(
                     run.name(loss.machine()) + " had already responded to " + run.name(response.peer()) + " at "
                             + Sentences.seconds(response.time())
-                            + (response.origin().frames().isEmpty() ? "" : ", at " + response.origin().line()),
+                            + (response.origin().frames().isEmpty()
+                                    ? ""
+                                    : ", at " + response.origin().line()),
                     response);
         } else {
             finding.score(loss.time() - first.time() > OVERDUE_NANOS, 10);
@@ -295,18 +320,23 @@ final class FileLosses {
         Optional<Activity> death = run.after(look)
                 .takeWhile(next -> next.time() - look.time() <= OVERDUE_NANOS)
                 .filter(next -> next.machine() == look.machine())
-                .filter(next -> next.kind() == Kind.UNCAUGHT || (next.kind() == Kind.EXIT && !next.target().equals("0")))
+                .filter(next -> next.kind() == Kind.UNCAUGHT
+                        || (next.kind() == Kind.EXIT && !next.target().equals("0")))
                 .filter(next -> next.origin().thread().equals(look.origin().thread()))
                 .findFirst();
         finding.score(death.isPresent(), 60);
         if (isRead || death.isPresent()) {
-            finding.detail("after the restart, the program " + (isRead ? "read " : "examined ") + look.target() + " at "
-                    + Finding.where(look), look);
+            finding.detail(
+                    "after the restart, the program " + (isRead ? "read " : "examined ") + look.target() + " at "
+                            + Finding.where(look),
+                    look);
         }
         death.ifPresent(end -> finding.detail(
                 end.kind() == Kind.EXIT
-                        ? "it then exited with status " + end.target() + " at " + end.origin().line()
-                        : "it then threw " + Excerpts.clip(end.text(), 120) + " at " + end.origin().line(),
+                        ? "it then exited with status " + end.target() + " at "
+                                + end.origin().line()
+                        : "it then threw " + Excerpts.clip(end.text(), 120) + " at "
+                                + end.origin().line(),
                 end));
     }
 }

@@ -65,7 +65,9 @@ final class Pauses {
         Map<Integer, List<Activity>> byMachine = new TreeMap<>();
         for (Activity other : effects) {
             if (other.machine() != pause.machine() && other.time() <= pause.end() && haveSameRole(effect, other)) {
-                byMachine.computeIfAbsent(other.machine(), any -> new ArrayList<>()).add(other);
+                byMachine
+                        .computeIfAbsent(other.machine(), any -> new ArrayList<>())
+                        .add(other);
             }
         }
         for (List<Activity> played : byMachine.values()) {
@@ -80,7 +82,9 @@ final class Pauses {
     /** Distinguishes a machine that begins to work from one that continues at its usual pace. */
     private static boolean endsIdleTime(List<Activity> played, int index) {
         long before = played.get(index).time() - played.get(index - 1).time();
-        long after = index + 1 < played.size() ? played.get(index + 1).time() - played.get(index).time() : 0;
+        long after = index + 1 < played.size()
+                ? played.get(index + 1).time() - played.get(index).time()
+                : 0;
         return before >= IDLE_NANOS && before > 2 * after;
     }
 
@@ -110,7 +114,8 @@ final class Pauses {
         finding.score(run.failsSoonAfter(effect), 15);
         finding.score(run.failureQuotes(effect.text()), 15);
         finding.score(run.isEveryFaultSuspect(), 25);
-        finding.detail("at " + Sentences.seconds(effect.time()) + " it " + describe(run, effect) + " at " + Finding.where(effect));
+        finding.detail("at " + Sentences.seconds(effect.time()) + " it " + describe(run, effect) + " at "
+                + Finding.where(effect));
         if (clock != null) {
             finding.detail(
                     "that thread had last read the clock at " + clock.origin().line() + ", at "
@@ -119,18 +124,22 @@ final class Pauses {
         }
         if (takeover != null) {
             finding.detail(
-                    "during the pause, " + run.name(takeover.machine()) + " took over: at " + Sentences.seconds(takeover.time())
-                            + " it " + describe(run, takeover) + " from the same line",
+                    "during the pause, " + run.name(takeover.machine()) + " took over: at "
+                            + Sentences.seconds(takeover.time()) + " it " + describe(run, takeover)
+                            + " from the same line",
                     takeover);
         }
         String outcome = clock != null
                 ? "acted on a time check from before the pause."
-                : takeover != null ? "continued with work that another machine had taken over." : "continued where it had stopped.";
+                : takeover != null
+                        ? "continued with work that another machine had taken over."
+                        : "continued where it had stopped.";
         return finding.cause(
                 Cause.Kind.PAUSE,
                 effect,
-                "The process on " + run.name(pause.machine()) + " was paused for " + Sentences.duration(pause.end() - pause.start())
-                        + " at " + Sentences.seconds(pause.start()) + ", and then " + outcome);
+                "The process on " + run.name(pause.machine()) + " was paused for "
+                        + Sentences.duration(pause.end() - pause.start()) + " at " + Sentences.seconds(pause.start())
+                        + ", and then " + outcome);
     }
 
     private static String describe(Evidence run, Activity effect) {

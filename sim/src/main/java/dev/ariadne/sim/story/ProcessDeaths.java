@@ -20,8 +20,8 @@ final class ProcessDeaths {
     private static final Pattern ABOUT_EXIT = Pattern.compile("(?i)\\bexit");
 
     /** Under network faults, threads that serve one connection die of these exceptions all the time. */
-    private static final Pattern ROUTINE =
-            Pattern.compile("java\\.net\\.|java\\.nio\\.channels\\.|EOFException|Broken pipe|Connection reset|Interrupted");
+    private static final Pattern ROUTINE = Pattern.compile(
+            "java\\.net\\.|java\\.nio\\.channels\\.|EOFException|Broken pipe|Connection reset|Interrupted");
 
     private ProcessDeaths() {}
 
@@ -53,7 +53,8 @@ final class ProcessDeaths {
     /** An exception that the failure quotes is the failure itself, and does not explain it. */
     private static boolean isSuspect(Evidence run, Activity uncaught) {
         return !run.failureContains(uncaught.text())
-                && (isOfMainThread(uncaught) || !ROUTINE.matcher(uncaught.text()).find());
+                && (isOfMainThread(uncaught)
+                        || !ROUTINE.matcher(uncaught.text()).find());
     }
 
     private static boolean isOfMainThread(Activity activity) {
@@ -67,14 +68,17 @@ final class ProcessDeaths {
                 .takeWhile(activity -> activity.time() > start)
                 .filter(activity -> activity.kind() == Kind.UNCAUGHT
                         && (isOfMainThread(activity)
-                                || activity.origin().thread().equals(exit.origin().thread())))
+                                || activity.origin()
+                                        .thread()
+                                        .equals(exit.origin().thread())))
                 .findFirst();
     }
 
     private static Cause exit(Evidence run, Activity exit, Optional<Activity> exception) {
         String name = run.name(exit.machine());
         Finding finding = new Finding(30);
-        finding.score(run.disruptions.since(exit.time(), exit.machine(), "start").isEmpty(), 20);
+        finding.score(
+                run.disruptions.since(exit.time(), exit.machine(), "start").isEmpty(), 20);
         finding.score(run.failureContains(name), 20);
         finding.score(run.failsSoonAfter(exit), 15);
         finding.score(run.isEveryFaultSuspect(), 10);
@@ -89,13 +93,19 @@ final class ProcessDeaths {
         return finding.cause(
                 Cause.Kind.PROCESS_DEATH,
                 exit,
-                "The process on " + name + " exited with status " + exit.target() + " at " + Sentences.seconds(exit.time())
-                        + ", " + Sentences.duration(exit.time() - run.disruptions.startBefore(exit)) + " after it had started.");
+                "The process on " + name + " exited with status " + exit.target() + " at "
+                        + Sentences.seconds(exit.time()) + ", "
+                        + Sentences.duration(exit.time() - run.disruptions.startBefore(exit))
+                        + " after it had started.");
     }
 
     private static Cause threadDeath(Evidence run, Activity uncaught) {
         Finding finding = new Finding(25);
-        finding.score(run.disruptions.since(uncaught.time(), uncaught.machine(), "start").isEmpty(), 15);
+        finding.score(
+                run.disruptions
+                        .since(uncaught.time(), uncaught.machine(), "start")
+                        .isEmpty(),
+                15);
         finding.score(run.failsSoonAfter(uncaught), 15);
         finding.score(run.isEveryFaultSuspect(), 15);
         describe(uncaught, finding);

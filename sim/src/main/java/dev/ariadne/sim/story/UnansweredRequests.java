@@ -37,7 +37,9 @@ final class UnansweredRequests {
     private UnansweredRequests(Evidence run) {
         this.run = run;
         exchanges = Exchange.allOf(run.activities());
-        exchanges.stream().filter(exchange -> exchange.delivery != null).forEach(exchange -> servers.add(exchange.server()));
+        exchanges.stream()
+                .filter(exchange -> exchange.delivery != null)
+                .forEach(exchange -> servers.add(exchange.server()));
     }
 
     static List<Cause> find(Evidence run) {
@@ -80,7 +82,10 @@ final class UnansweredRequests {
             // Encryption and request IDs make a retry differ from the original.
             if (similar == null
                     && later.requestBytes == first.requestBytes
-                    && later.request.origin().line().equals(first.request.origin().line())) {
+                    && later.request
+                            .origin()
+                            .line()
+                            .equals(first.request.origin().line())) {
                 similar = later;
             }
         }
@@ -115,7 +120,8 @@ final class UnansweredRequests {
         if (action == null || end == null) {
             return Optional.empty();
         }
-        Optional<String> disruption = run.disruptions.between(exchange.client(), exchange.server(), request.time(), end.time());
+        Optional<String> disruption =
+                run.disruptions.between(exchange.client(), exchange.server(), request.time(), end.time());
         boolean isClosedNormally = end.kind() == Kind.CLOSE || end.kind() == Kind.REQUEST;
         if (disruption.isEmpty() && isClosedNormally && (response == null || retry == null)) {
             return Optional.empty(); // the client may not have wanted a response
@@ -134,16 +140,19 @@ final class UnansweredRequests {
             finding.detail(server + " wrote to " + write.target() + " at " + Finding.where(write), write);
         }
         if (response != null) {
-            finding.detail(server + " responded " + Excerpts.quote(exchange.responseText) + " at " + Finding.where(response), response);
+            finding.detail(
+                    server + " responded " + Excerpts.quote(exchange.responseText) + " at " + Finding.where(response),
+                    response);
         }
         String outcome = exchange.end == null ? client + " received no response" : stoppedWaiting(exchange, end);
         finding.detail(outcome + disruption.map(text -> "; " + text).orElse(""), end);
         if (retry != null) {
             addRetry(exchange, retry, write, finding);
         }
-        String summary = "A response from " + server + " to " + client + " was lost at " + Sentences.seconds(action.time())
-                + " after " + server + " had acted on the request"
-                + (isRepeated ? ", and the retry was processed as well." : ".");
+        String summary =
+                "A response from " + server + " to " + client + " was lost at " + Sentences.seconds(action.time())
+                        + " after " + server + " had acted on the request"
+                        + (isRepeated ? ", and the retry was processed as well." : ".");
         return Optional.of(finding.cause(Cause.Kind.LOST_RESPONSE, action, summary));
     }
 
@@ -158,7 +167,8 @@ final class UnansweredRequests {
                 && secondWrite.target().equals(firstWrite.target())
                 && secondWrite.position() > firstWrite.position();
         finding.score(true, isSame ? 20 : 5);
-        // A server that recognizes a retry repeats its response and writes nothing. Peers exchange changing state anyway.
+        // A server that recognizes a retry repeats its response and writes nothing. Peers exchange changing state
+        // anyway.
         finding.score(isSame && !servers.contains(first.client()) && (responsesDiffer || hasWrittenTwice), 20);
         finding.detail(
                 "at " + Sentences.seconds(retry.request.time()) + ", " + run.name(first.client())
@@ -171,9 +181,10 @@ final class UnansweredRequests {
 
     private String sent(Exchange exchange) {
         Activity request = exchange.request;
-        String what = exchange.requestBytes == 0 ? " began to connect" : " sent " + Excerpts.quote(exchange.requestText);
-        return "at " + Sentences.seconds(request.time()) + ", " + run.name(exchange.client()) + what + " to " + request.target()
-                + " at " + Finding.where(request);
+        String what =
+                exchange.requestBytes == 0 ? " began to connect" : " sent " + Excerpts.quote(exchange.requestText);
+        return "at " + Sentences.seconds(request.time()) + ", " + run.name(exchange.client()) + what + " to "
+                + request.target() + " at " + Finding.where(request);
     }
 
     private String stoppedWaiting(Exchange exchange, Activity end) {
@@ -181,7 +192,8 @@ final class UnansweredRequests {
         String what = end.kind() == Kind.TIMEOUT
                 ? " timed out" + after
                 : end.kind() == Kind.CLOSE ? " closed the connection" + after : " got \"" + end.text() + "\"" + after;
-        return run.name(exchange.client()) + what
+        return run.name(exchange.client())
+                + what
                 + (end.origin().frames().isEmpty() ? "" : " at " + end.origin().line());
     }
 
@@ -209,8 +221,8 @@ final class UnansweredRequests {
         return Optional.of(finding.cause(
                 Cause.Kind.TIMEOUT,
                 end,
-                "A request from " + run.name(exchange.client()) + " to " + run.name(exchange.server()) + " timed out at "
-                        + Sentences.seconds(end.time()) + " because " + disruption.get() + "."));
+                "A request from " + run.name(exchange.client()) + " to " + run.name(exchange.server())
+                        + " timed out at " + Sentences.seconds(end.time()) + " because " + disruption.get() + "."));
     }
 
     private Optional<Cause> stillWaiting(Exchange exchange) {
@@ -219,9 +231,14 @@ final class UnansweredRequests {
         String client = run.name(exchange.client());
         if (waited < STUCK_NANOS
                 || !run.failureMatches(ABOUT_WAITING)
-                || !run.disruptions.since(request.time(), exchange.client(), "crash", "halt").isEmpty()
-                || run.afterOnMachine(request).anyMatch(later -> later.time() > request.time() + STUCK_NANOS / 2
-                        && later.origin().thread().equals(request.origin().thread()))) {
+                || !run.disruptions
+                        .since(request.time(), exchange.client(), "crash", "halt")
+                        .isEmpty()
+                || run.afterOnMachine(request)
+                        .anyMatch(later -> later.time() > request.time() + STUCK_NANOS / 2
+                                && later.origin()
+                                        .thread()
+                                        .equals(request.origin().thread()))) {
             return Optional.empty();
         }
         Optional<String> disruption =
@@ -236,8 +253,8 @@ final class UnansweredRequests {
         return Optional.of(finding.cause(
                 Cause.Kind.NO_RESPONSE,
                 request,
-                "A request from " + client + " to " + run.name(exchange.server()) + " had no response and no timeout for "
-                        + Sentences.duration(waited) + "."));
+                "A request from " + client + " to " + run.name(exchange.server())
+                        + " had no response and no timeout for " + Sentences.duration(waited) + "."));
     }
 
     private void addDelivery(Exchange exchange, Finding finding) {
@@ -246,7 +263,8 @@ final class UnansweredRequests {
             finding.detail(server + " responded at " + Sentences.seconds(exchange.response.time()), exchange.response);
         } else if (exchange.delivery != null) {
             finding.detail(
-                    server + " read the request at " + Sentences.seconds(exchange.delivery.time()) + " and did not respond",
+                    server + " read the request at " + Sentences.seconds(exchange.delivery.time())
+                            + " and did not respond",
                     exchange.delivery);
         } else if (exchange.requestBytes > 0) {
             finding.detail(server + " never read the request");

@@ -110,7 +110,9 @@ public final class ActivityRecorder implements ActivityLog {
 
     private static boolean isTimedGet(StackTraceElement frame) {
         String type = frame.getClassName();
-        return frame.getMethodName().equals("get") && type.startsWith("java.util.concurrent.") && type.contains("Future");
+        return frame.getMethodName().equals("get")
+                && type.startsWith("java.util.concurrent.")
+                && type.contains("Future");
     }
 
     /**
@@ -144,7 +146,8 @@ public final class ActivityRecorder implements ActivityLog {
                 }
                 SimThread owner = holding.owner();
                 Throwable acquisition = holding.acquisition();
-                StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.getStackTrace();
+                StackTraceElement[] taken =
+                        acquisition == null ? new StackTraceElement[0] : acquisition.getStackTrace();
                 add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.thread().getName());
                 add(origins.of(owner, taken), Kind.LOCK_HELD, holding.name(), 0, owner.isAlive() ? "" : "ended");
             }

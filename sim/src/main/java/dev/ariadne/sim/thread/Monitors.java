@@ -314,7 +314,11 @@ public final class Monitors {
      * @param name a shorter description, without packages
      * @param acquisition has the stack with which the holder took it; null unless the run is traced
      */
-    record Holding(String what, String name, SimThread owner, @Nullable Throwable acquisition) {}
+    record Holding(
+            String what,
+            String name,
+            SimThread owner,
+            @Nullable Throwable acquisition) {}
 
     /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
     static @Nullable Holding holding(SimThread thread) {
@@ -327,7 +331,8 @@ public final class Monitors {
             Thread owner = lockOwner(lock);
             if (owner != null && Guest.of(owner) instanceof SimThread holder) {
                 Throwable stack = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
-                String name = shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
+                String name =
+                        shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
                 return new Holding("the lock " + text(lock), name, holder, stack);
             }
         }

@@ -114,7 +114,8 @@ public record Activity(
         if (kind == Kind.RENAME) {
             return start + " to " + text;
         } else if (bytes > 0 && kind != Kind.LOST_NAME) {
-            return start + ", " + bytes + (bytes == 1 ? " byte" : " bytes") + (text.isEmpty() ? "" : ": \"" + text + "\"");
+            return start + ", " + bytes + (bytes == 1 ? " byte" : " bytes")
+                    + (text.isEmpty() ? "" : ": \"" + text + "\"");
         }
         return text.isEmpty() ? start : start + ": " + text;
     }

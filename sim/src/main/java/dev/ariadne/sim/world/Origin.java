@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
  */
 public record Origin(
-        String thread, List<StackTraceElement> frames, boolean isIndirect, @Nullable StackTraceElement library) {
+        String thread,
+        List<StackTraceElement> frames,
+        boolean isIndirect,
+        @Nullable StackTraceElement library) {
     /** The origin of an activity that no thread performed, such as a power loss. */
     public static final Origin NONE = new Origin("", List.of(), false);
 
