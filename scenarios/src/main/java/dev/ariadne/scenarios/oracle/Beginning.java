@@ -7,14 +7,14 @@ import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a new cluster has of the one before. */
+/** The initial state that a replacement cluster inherits from its predecessor. */
 public final class Beginning {
     private final EntryId last;
     private final KvState state;
     private final ModelMachine model;
     private final Map<Bytes, @Nullable Bytes> takenBack;
 
-    /** @param model has applied the same as the state */
+    /** @param model a model that has applied the same entries as {@code state} */
     Beginning(EntryId last, KvState state, ModelMachine model, Map<Bytes, @Nullable Bytes> takenBack) {
         this.last = last;
         this.state = state;
@@ -22,7 +22,7 @@ public final class Beginning {
         this.takenBack = Collections.unmodifiableMap(takenBack);
     }
 
-    /** The last entry that is in it. */
+    /** Returns the last entry that the state includes. */
     public EntryId last() {
         return last;
     }
@@ -31,7 +31,10 @@ public final class Beginning {
         return state;
     }
 
-    /** The keys of which later values were committed, and what they go back to; null for nothing. All others stay as they were. */
+    /**
+     * Returns the keys that are rolled back because later values had been committed, with their restored values (null
+     * if the key is absent). All other keys are unchanged.
+     */
     public Map<Bytes, @Nullable Bytes> takenBack() {
         return takenBack;
     }

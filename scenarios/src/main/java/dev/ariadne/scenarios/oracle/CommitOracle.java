@@ -5,22 +5,22 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.scenarios.oracle.LogModel.Link;
 
 /**
- * What is committed.
+ * Checks commit indexes and committed entries.
  *
  * <ul>
- *   <li>CommitMonotonic: no commit index falls while its node runs (O-COMMIT)
- *   <li>CommittedStays: what was first committed at an index is what everybody commits and keeps there (O-CANON)
- *   <li>LeaderCompleteness: a leader holds what earlier terms committed (O-LCOMP)
+ *   <li>CommitMonotonic: the commit index of a running node never decreases.
+ *   <li>CommittedStays: every node commits and keeps the entry that was first committed at an index.
+ *   <li>LeaderCompleteness: a leader's log contains all entries committed in earlier terms.
  * </ul>
  */
 final class CommitOracle {
-    private final GodView view;
+    private final GlobalView view;
 
-    CommitOracle(GodView view) {
+    CommitOracle(GlobalView view) {
         this.view = view;
     }
 
-    /** Comes after the log of the node is known. */
+    /** Must be called after {@link LogOracle#up} has recorded the node's log. */
     void up(int node, long recovered) {
         NodeView seen = view.node(node);
         seen.commit = recovered;
@@ -31,7 +31,7 @@ final class CommitOracle {
 
     void committed(int node, RaftEvent.Committed e) {
         NodeView seen = view.node(node);
-        view.require(e.to() > seen.commit, "CommitMonotonic", node, "commit %s after %s", e.to(), seen.commit);
+        view.require(e.to() > seen.commit, "CommitMonotonic", node, "moves its commit index to %s from %s", e.to(), seen.commit);
         check(node, e.from() + 1, e.to());
         boolean earlier = seen.leads()
                 && seen.log != null
@@ -43,39 +43,39 @@ final class CommitOracle {
 
     private void check(int node, long from, long to) {
         NodeView seen = view.node(node);
-        Canon canon = view.canon();
+        CommittedLog committedLog = view.committedLog();
         for (long index = from; index <= to && seen.log != null && !view.isViolated(); index++) {
             if (!seen.log.holds(index)) {
-                view.report("CommittedStays", node, "commits " + index + ", which its log does not hold");
+                view.report("CommittedStays", node, "commits index " + index + ", which is not in its log");
                 return;
             }
             Link link = seen.log.get(index);
-            if (index == canon.last() + 1) {
-                canon.add(link, seen.term);
-            } else if (index > canon.last()) {
-                view.report("CommittedStays", node, "commits " + index + " before anybody committed " + (index - 1));
+            if (index == committedLog.last() + 1) {
+                committedLog.add(link, seen.term);
+            } else if (index > committedLog.last()) {
+                view.report("CommittedStays", node, "commits index " + index + " before any node committed " + (index - 1));
             } else {
-                Link first = canon.get(index);
+                Link first = committedLog.get(index);
                 view.require(
-                        first.isSameAs(link), "CommittedStays", node, "commits %s where %s was", link.id(), first.id());
+                        first.isSameAs(link), "CommittedStays", node, "commits %s, but %s was committed at that index", link.id(), first.id());
             }
         }
     }
 
     void restored(int node, EntryId last) {
         NodeView seen = view.node(node);
-        view.require(last.index() > seen.commit, "CommitMonotonic", node, "snapshot %s, commit %s", last, seen.commit);
+        view.require(last.index() > seen.commit, "CommitMonotonic", node, "installs snapshot %s, which does not advance its commit index %s", last, seen.commit);
         seen.commit = last.index();
     }
 
     void elected(int node, long term) {
-        long last = view.canon().committedBefore(term);
+        long last = view.committedLog().committedBefore(term);
         LogModel log = view.node(node).log;
         if (last == 0 || log == null || log.base().id().index() >= last) {
             return;
         }
-        Link link = view.canon().get(last);
+        Link link = view.committedLog().get(last);
         boolean holds = log.holds(last) && log.get(last).isSameAs(link);
-        view.require(holds, "LeaderCompleteness", node, "leads term %s without %s, committed before", term, link.id());
+        view.require(holds, "LeaderCompleteness", node, "leads term %s without entry %s, which was committed in an earlier term", term, link.id());
     }
 }

@@ -18,19 +18,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a leader hears before it answers a read.
+ * Checks that a leader confirms its leadership before it serves a read.
  *
  * <ul>
- *   <li>ReadQuorum: a leader answers a read that is not served under a lease only after it has heard, since that came, of a quorum of its
- *       configuration, of both quorums of a joint one (§6.4 of the dissertation)
- *   <li>ReadNames: no replica asks its leader twice under the same name, not even in another life, since answers are told apart by it
+ *   <li>ReadQuorum: unless it uses a lease, a leader serves a read only after it has received responses from a quorum
+ *       since the read arrived. A joint configuration requires both majorities (§6.4 of the Raft dissertation).
+ *   <li>ReadNames: a replica never uses the same ReadIndex context twice, even across restarts, because the context
+ *       matches responses to requests.
  * </ul>
  *
- * <p>Whatever was heard counts, be it an answer to something older, and whatever quorum held meanwhile: this asks less than is needed,
- * and still more than a stale value that happens to be read would show.
+ * <p>The check is weaker than Raft's rule: it counts responses to older messages too, and accepts a quorum of any
+ * configuration that was in effect while the read waited. It still detects more bugs than waiting for a client to
+ * observe a stale value.
  */
 final class ConfirmationOracle {
-    /** A read that waits for the leader's word. */
+    /** A read that waits for the leader to confirm its leadership. */
     private static final class Pending {
         final int leader;
         final long term;
@@ -44,26 +46,26 @@ final class ConfirmationOracle {
         }
     }
 
-    private final GodView view;
+    private final GlobalView view;
     private final boolean applies;
 
-    /** By the request of a client, or the context of a follower's question. */
+    /** Keyed by a client's request ID, or by the context of a follower's ReadIndex request. */
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
 
-    ConfirmationOracle(GodView view, Knobs knobs) {
+    ConfirmationOracle(GlobalView view, Knobs knobs) {
         this.view = view;
         applies = knobs.get(Knob.LEASE) != 1;
     }
 
-    /** The name of every question that was ever sent. */
+    /** The contexts of all ReadIndex requests sent so far. */
     private final Set<Bytes> names = new LinkedHashSet<>();
 
-    /** A client asks a node. */
+    /** Records a client's read request. */
     void asked(int node, RequestId read) {
         begin(node, read);
     }
 
-    /** A follower asks its leader. */
+    /** Records a follower's ReadIndex request. */
     private void asked(int node, Bytes context) {
         begin(node, context);
     }
@@ -72,7 +74,7 @@ final class ConfirmationOracle {
         NodeView seen = view.node(node);
         if (applies && seen.leads()) {
             Pending fresh = pending.computeIfAbsent(read, r -> new Pending(node, seen.term));
-            judge(fresh);
+            updateConfirmed(fresh);
         }
     }
 
@@ -85,7 +87,7 @@ final class ConfirmationOracle {
         } else if (message.isResponse() && view.node(node).leads() && message.term() == view.node(node).term) {
             for (Pending read : waitingFor(node, message.term())) {
                 read.heard.add(message.from());
-                judge(read);
+                updateConfirmed(read);
             }
         }
     }
@@ -101,7 +103,7 @@ final class ConfirmationOracle {
         return reads;
     }
 
-    private void judge(Pending read) {
+    private void updateConfirmed(Pending read) {
         var configuration = view.node(read.leader).configuration;
         read.confirmed |= isMajority(configuration.voters(), read)
                 && (!configuration.isJoint() || isMajority(configuration.votersOutgoing(), read));
@@ -117,7 +119,7 @@ final class ConfirmationOracle {
                     names.add(question.context()),
                     "ReadNames",
                     node,
-                    "asks its leader under a name that was used before: %s",
+                    "reuses the ReadIndex context %s",
                     question.context());
         } else if (message instanceof ReadIndexResponse answer) {
             answered(node, answer.context());
@@ -133,12 +135,12 @@ final class ConfirmationOracle {
         if (known == null || known.leader != node || known.term != view.node(node).term) {
             return;
         }
-        judge(known);
+        updateConfirmed(known);
         view.require(
                 known.confirmed,
                 "ReadQuorum",
                 node,
-                "answers a read when it has heard of %s since it came, in %s",
+                "serves a read that only %s confirmed, which is not a quorum of %s",
                 known.heard,
                 view.node(node).configuration);
     }

@@ -11,38 +11,39 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom leaders hear of.
+ * Checks that a leader stays in contact with a quorum.
  *
  * <ul>
- *   <li>CheckQuorum: a leader that has not heard of a quorum for two election timeouts leads no more (O-CQ). Time is what the node's
- *       own ticks make of it, so a paused or slow one has more of it; a handover begun or another configuration starts it anew
+ *   <li>CheckQuorum: a leader that has not heard from a quorum for two election timeouts steps down. Time is measured
+ *       in the node's own ticks, so a paused or slow node gets more time. The period restarts when a leadership
+ *       transfer begins or the configuration changes.
  * </ul>
  */
 final class ContactOracle {
     private static final class Contacts {
-        /** Of its clock when it will tick next; negative before it is known. */
+        /** The time of the next tick on the node's clock, or negative if not yet known. */
         long nextWake = -1;
 
         long ticks;
 
-        /** When the present count began. */
+        /** The tick at which the current period began. */
         long since;
 
-        /** Who is being heard; ticks that are due come first. */
+        /** The sender of the message being handled. It is recorded after any ticks that are due. */
         @Nullable
         NodeId hearing;
 
-        /** When each peer was heard last. */
+        /** The tick at which the node last heard from each peer. */
         final Map<NodeId, Long> heard = new TreeMap<>();
     }
 
-    private final GodView view;
+    private final GlobalView view;
     private final boolean applies;
     private final long tickNanos;
     private final long electionTicks;
     private final Map<Integer, Contacts> nodes = new TreeMap<>();
 
-    ContactOracle(GodView view, Knobs knobs) {
+    ContactOracle(GlobalView view, Knobs knobs) {
         this.view = view;
         applies = knobs.get(Knob.CHECK_QUORUM) == 1;
         tickNanos = knobs.nanos(Knob.TICK_MILLIS);
@@ -53,7 +54,7 @@ final class ContactOracle {
         nodes.put(node, new Contacts());
     }
 
-    /** Something that gives a leader time. */
+    /** Restarts the period within which the leader must hear from a quorum. */
     void begins(int node) {
         Contacts contacts = nodes.get(node);
         if (contacts != null) {
@@ -77,7 +78,7 @@ final class ContactOracle {
         }
         long missed = contacts.nextWake < 0 ? 0 : (next - contacts.nextWake) / tickNanos;
         contacts.nextWake = next;
-        contacts.ticks += Math.min(missed, electionTicks); // of all that it missed in a pause it runs no more
+        contacts.ticks += Math.min(missed, electionTicks); // after a pause, the node runs at most this many missed ticks
         if (contacts.hearing != null) {
             contacts.heard.put(contacts.hearing, contacts.ticks);
             contacts.hearing = null;
@@ -99,7 +100,7 @@ final class ContactOracle {
                 heard,
                 "CheckQuorum",
                 node,
-                "leads term %s in tick %s, and heard others in %s",
+                "still leads term %s at tick %s, but last heard from its peers at ticks %s",
                 view.node(node).term,
                 contacts.ticks,
                 contacts.heard);

@@ -2,10 +2,10 @@ package dev.ariadne.scenarios.oracle;
 
 import java.util.Locale;
 
-/** What a run counts, so that one which exercised nothing is visible. */
+/** The counters of a run. They reveal a run that exercised nothing. */
 public enum Count {
     OPERATIONS_DONE,
-    /** Of those, before the faults ended. */
+    /** Operations that completed before the faults ended. */
     DONE_UNDER_FAULTS,
     OPERATIONS_REFUSED,
     OPERATIONS_UNKNOWN,
@@ -17,59 +17,59 @@ public enum Count {
     APPENDS_REJECTED,
     SNAPSHOTS_SENT,
     SNAPSHOTS_INSTALLED,
-    /** Changes of the membership, each counted once. */
+    /** Membership changes, each counted once for the whole cluster. */
     MEMBERSHIP_CHANGES,
-    /** Of those, into joint configurations. */
+    /** Membership changes that entered a joint configuration. */
     JOINT_CONFIGURATIONS,
-    /** Changes that their leader turned down. */
+    /** Membership changes that the leader rejected. */
     CHANGES_REFUSED,
-    /** Leaders that asked another to take over. */
+    /** Leadership transfers in which the leader sent TimeoutNow. */
     TRANSFERS,
     MACHINES_REPLACED,
-    /** Disks in whose place an old copy was put. */
+    /** Disks that were replaced by an older copy. */
     DISKS_PUT_BACK,
-    /** Of those, which their node has found out about. */
+    /** Older disk copies that their node detected and rejected. */
     OLD_DISKS_REFUSED,
-    /** New clusters that began with the best disk of a majority, or with a backup. */
+    /** Replacement clusters, started from a backup or from the most up-to-date disk of a majority. */
     CLUSTERS_REPLACED,
-    /** Keys of which a backup did not know the last value. */
+    /** Keys that were rolled back because a backup lacked their latest value. */
     VALUES_TAKEN_BACK,
     READS_SERVED,
-    /** Of those, by nodes that did not lead. */
+    /** Reads served by a node other than the leader. */
     READS_BY_FOLLOWERS,
     /** Operations whose session had been evicted. */
     SESSIONS_EXPIRED,
     FAULTS,
-    /** Runs that demanded something of a part of the nodes while the others stayed broken. */
+    /** Runs that checked liveness on a healed quorum (the core) while the other nodes stayed faulty. */
     CORES,
-    /** Runs in which, by the ledger of the disks, damage may have taken a quorum, so that nothing was demanded. */
+    /** Runs that skipped the liveness check because the disks' corruption records show that a quorum may be lost. */
     QUORUMS_DAMAGED,
-    /** Of the first, in which another configuration came to count before they were done. */
+    /** Runs counted in {@link #CORES} in which another configuration took effect before the check finished. */
     CORES_OUTGROWN,
     STARTS,
     CRASHES,
     FAIL_STOPS,
-    /** Writes of a sector and the like that power failures took, no sync having made them durable. */
+    /** Unsynced sector writes and other disk updates that were lost in power failures. */
     WRITES_LOST_BY_POWER,
     MESSAGES_DELIVERED,
     MESSAGES_LOST,
     MESSAGES_CUT_OFF,
     MESSAGES_DUPLICATED,
     MESSAGES_DAMAGED,
-    /** Messages from or for a disk that is gone. */
+    /** Messages dropped because they came from, or were addressed to, an incarnation whose disk was replaced. */
     MESSAGES_OF_STRANGERS,
-    /** Reads, writes and syncs that nodes have made. */
+    /** Disk reads, writes and syncs that nodes completed. */
     DISK_COMPLETIONS,
-    /** Timers of nodes that rang: ticks, that is. */
+    /** Node timers that fired, which are the Raft ticks. */
     TIMER_TICKS,
     EVENTS,
     SIMULATED_MILLIS,
     CHECKER_STEPS,
-    /** What the run cost; the one count that differs from run to run. */
+    /** The CPU time of the run. This is the only counter that is not deterministic. */
     CPU_MICROS,
     UNDECIDED;
 
-    /** As tables show it. */
+    /** Returns the name used in tables. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

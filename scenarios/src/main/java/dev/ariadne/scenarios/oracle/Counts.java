@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.oracle;
 
 import java.util.EnumMap;
 
-/** A sum of each {@link Count}. */
+/** Holds a total for each {@link Count}. */
 public final class Counts {
     private final EnumMap<Count, Long> sums = new EnumMap<>(Count.class);
 

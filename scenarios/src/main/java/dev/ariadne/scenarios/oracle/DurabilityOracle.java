@@ -10,37 +10,39 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a power failure can no longer take back.
+ * Checks that votes, acknowledgements and commits survive a power failure.
  *
  * <ul>
- *   <li>DurablePromise: a vote, a request for votes and an acknowledgement leave only when what they say is durable (O-PERSIST)
- *   <li>DurableCommit: what a leader commits is of its term and durable on a quorum of the configuration that it has applied, on
- *       both quorums of a joint one (O-QUORUM)
- *   <li>AckStays: what a node acknowledged is durable there until the leader of a later term replaces it, or a snapshot covers it,
- *       and is found again by its next start (O-ACKDUR, O-RECOV)
- *   <li>Recovery: a disk can be recovered after the worst power failure (O-RECOV)
+ *   <li>DurablePromise: a node sends a vote, a vote request or an acknowledgement only after the corresponding state is
+ *       durable.
+ *   <li>DurableCommit: a leader commits only at an entry of its own term that is durable on a quorum of its applied
+ *       configuration. A joint configuration requires both majorities.
+ *   <li>AckStays: an acknowledged entry stays durable on the node until the leader of a later term replaces it or a
+ *       snapshot covers it. The node recovers the entry when it restarts.
+ *   <li>Recovery: a disk is recoverable after a worst-case power failure.
  * </ul>
  */
 final class DurabilityOracle {
     /**
-     * What a node acknowledged and still has to hold.
+     * The entries that a node has acknowledged and must keep.
      *
-     * @param term of the leader to whom it did so last
-     * @param inTerm up to where it did so in that term; what follows it acknowledged before, and a leader of that term may replace
-     * @param last the end of it all
+     * @param term the term of the most recent acknowledgement
+     * @param inTerm the highest index acknowledged in that term. Entries after it were acknowledged in earlier terms,
+     *     so the leader of that term may replace them.
+     * @param last the last acknowledged entry of any term
      */
     private record Acknowledged(long term, long inTerm, EntryId last) {}
 
-    private final GodView view;
+    private final GlobalView view;
 
-    /** By node; survives crashes. */
+    /** Keyed by node, and kept across crashes. */
     private final Map<Integer, Acknowledged> acknowledged = new TreeMap<>();
 
-    DurabilityOracle(GodView view) {
+    DurabilityOracle(GlobalView view) {
         this.view = view;
     }
 
-    /** Comes after the recovered log is known. */
+    /** Must be called after {@link LogOracle#up} has recorded the recovered log. */
     void up(int node) {
         Acknowledged kept = acknowledged.get(node);
         LogModel log = view.node(node).log;
@@ -58,7 +60,7 @@ final class DurabilityOracle {
         }
     }
 
-    /** The machine of a node is off: its disk must be one that can be recovered. */
+    /** Checks that the disk of a crashed node is recoverable and holds all acknowledged entries. */
     void crashed(int node) {
         checkAcknowledged(node, view.recover(node));
     }
@@ -74,12 +76,12 @@ final class DurabilityOracle {
                 kept == null || image == null || DurableImages.holds(image, kept.last()),
                 "AckStays",
                 node,
-                "acknowledged up to %s, durable is no more than %s",
+                "acknowledged up to %s, but its durable log ends at %s",
                 kept == null ? 0 : kept.last(),
                 image == null ? 0 : image.last());
     }
 
-    /** A follower is about to replace its log from an index on. */
+    /** Called before a follower overwrites its log from index {@code first} onwards. */
     void replacing(int node, long first) {
         Acknowledged kept = acknowledged.get(node);
         NodeView seen = view.node(node);
@@ -90,7 +92,7 @@ final class DurabilityOracle {
                 seen.term > kept.term() || first > kept.inTerm(),
                 "AckStays",
                 node,
-                "replaces %s in term %s, in which it acknowledged %s",
+                "overwrites index %s in term %s, in which it acknowledged %s",
                 first,
                 seen.term,
                 kept.last());
@@ -105,18 +107,18 @@ final class DurabilityOracle {
         }
     }
 
-    /** A snapshot is about to replace the log of a node. */
+    /** Called before a snapshot replaces the node's log. */
     void restoring(int node, EntryId last) {
         replacing(node, last.index() + 1);
     }
 
-    /** A vote, perhaps its own, leaves a node. */
+    /** Called when a node sends a vote, or a vote request that implies a vote for itself. */
     void voting(int node, long term, NodeId candidate) {
         Image image = view.image(node);
         if (image != null) {
             var state = image.hardState();
             boolean kept = state.term() > term || (state.term() == term && candidate.equals(state.vote()));
-            view.require(kept, "DurablePromise", node, "vote for %s in term %s, durable is %s", candidate, term, state);
+            view.require(kept, "DurablePromise", node, "votes for %s in term %s, but its durable state is %s", candidate, term, state);
             checkAcknowledged(node, image);
         }
     }
@@ -124,13 +126,13 @@ final class DurabilityOracle {
     void acknowledging(int node, AppendEntriesResponse m) {
         Image image = view.image(node);
         if (image == null || image.hardState().term() > m.term()) {
-            return; // it has moved on since, and may have replaced what it acknowledges
+            return; // the node is in a later term and may have replaced the acknowledged entries
         }
         view.require(
                 image.last().index() >= m.index(),
                 "DurablePromise",
                 node,
-                "acknowledges %s, durable up to %s",
+                "acknowledges index %s, but its durable log ends at %s",
                 m.index(),
                 image.last());
         NodeView leader = view.node(m.to());
@@ -140,7 +142,7 @@ final class DurabilityOracle {
                     DurableImages.holds(image, id),
                     "DurablePromise",
                     node,
-                    "acknowledges %s in term %s, durable is something else",
+                    "acknowledges %s in term %s, but its durable log has a different entry",
                     id,
                     m.term());
         }
@@ -164,7 +166,7 @@ final class DurabilityOracle {
         }
         EntryId id = seen.log.get(index).id();
         view.require(
-                id.term() == seen.term, "DurableCommit", leader, "commits %s by counting in term %s", id, seen.term);
+                id.term() == seen.term, "DurableCommit", leader, "commits %s by counting replicas, although it leads term %s", id, seen.term);
         Image own = view.image(leader);
         view.met(Situation.COMMITTED_WITHOUT_LEADER, own != null && !DurableImages.holds(own, id));
         checkOnMajority(leader, id, seen.configuration.voters());
@@ -173,7 +175,7 @@ final class DurabilityOracle {
         }
     }
 
-    /** Counts by no code of theirs. */
+    /** Counts the copies without using the Raft library's quorum code, which is under test. */
     private void checkOnMajority(int leader, EntryId id, List<NodeId> voters) {
         int copies = 0;
         for (NodeId voter : voters) {
@@ -185,7 +187,7 @@ final class DurabilityOracle {
                 copies >= quorum,
                 "DurableCommit",
                 leader,
-                "commits %s, durable on %s of %s, needed on %s",
+                "commits %s, which is durable on %s of %s; a quorum is %s",
                 id,
                 copies,
                 voters,

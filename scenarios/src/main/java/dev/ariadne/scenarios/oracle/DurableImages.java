@@ -18,20 +18,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node would find on its disk after the worst power failure at this instant, found by the code that recovers a disk. A
- * node's own word plays no part in it.
+ * Computes the state (the image) that each node would recover after a worst-case power failure at this instant. It runs
+ * the production recovery code on the disk and does not trust the node's own view.
  *
- * <p>An {@link Inspector} decodes only what has been added since the last time. At crashes, and now and then, a copy of the disk
- * loses power and is recovered from its first byte on, and both must agree.
+ * <p>An {@link Inspector} decodes only the data added since the previous call. At every crash, and periodically in
+ * between, a copy of the disk loses power and is recovered in full. Both results must agree.
  *
- * <p>Of a disk that was replaced, it is what was last found there: a copy of an entry counts as it did when it was acknowledged, because
- * until the voter is removed nobody votes in its place.
+ * <p>The image of a replaced disk is the last image computed for it. Its acknowledged entries still count towards a
+ * quorum, because no node votes in the old voter's place until that voter is removed.
  */
 final class DurableImages {
-    /** So many images are derived for each one that is recovered from scratch. */
+    /** The number of incrementally derived images between two full recoveries. */
     private static final int DERIVED_PER_RECOVERED = 64;
 
-    /** What is known of one disk. */
+    /** The cached image of one disk. */
     private static final class Known {
         final Inspector inspector = new Inspector();
         long version = -1;
@@ -42,13 +42,13 @@ final class DurableImages {
 
     private final KvCluster cluster;
 
-    /** By node and incarnation of its disk. */
+    /** Keyed by node, then by disk incarnation. */
     private final Map<Integer, Map<Long, Known>> known = new TreeMap<>();
 
-    /** What was on disks before an old copy took their place, by node, until somebody speaks for the copy. */
+    /** The image that each node had before an older copy replaced its disk. Kept until the node uses the copy. */
     private final Map<Integer, @Nullable Image> before = new TreeMap<>();
 
-    /** The same by node and incarnation, where the copy was refused. */
+    /** The images from {@link #before} for copies that the node rejected, by node and incarnation. */
     private final Map<Integer, Map<Long, Image>> refused = new TreeMap<>();
 
     private int derived;
@@ -58,10 +58,10 @@ final class DurableImages {
     }
 
     /**
-     * The image of one of the disks that a node has had.
+     * Returns the image of a node's current or former disk.
      *
-     * @return null if nobody ever looked at that disk
-     * @throws IOException if recovery would refuse the disk
+     * @return null if that disk was never inspected
+     * @throws IOException if recovery would reject the disk
      */
     @Nullable
     Image of(int node, long incarnation) throws IOException {
@@ -88,18 +88,18 @@ final class DurableImages {
         return present.image;
     }
 
-    /** What will be on the present disk of a node does not follow what is there. */
+    /** Called before an older copy replaces the node's disk, which invalidates the incremental image. */
     void oldDisk(int node) throws IOException {
         before.put(node, of(node, cluster.incarnation(node)));
         disks(node).remove(cluster.incarnation(node));
     }
 
-    /** From now on what is on the old disk counts. */
-    void oldDiskSpeaks(int node) {
+    /** Called when the node joins the cluster with the older copy. From now on, the copy's contents count. */
+    void oldDiskInUse(int node) {
         before.remove(node);
     }
 
-    /** If nobody has spoken for the old disk, nobody will: of this incarnation counts what was there before. */
+    /** Called when the older copy is discarded. If the node never used it, this incarnation keeps its earlier image. */
     void oldDiskRefused(int node) {
         Image last = before.remove(node);
         if (last != null) {
@@ -112,24 +112,24 @@ final class DurableImages {
     }
 
     /**
-     * Recovers the present disk of a node for certain.
+     * Runs a full recovery on the node's current disk, and verifies that the incremental image matches.
      *
-     * @throws IOException if recovery refuses the disk
+     * @throws IOException if recovery rejects the disk
      */
     Image recover(int node) throws IOException {
         SimDisk disk = cluster.supervisor().process(node).disk();
         Image recovered =
                 Recovered.inspect(new BridgedDisk(disk.durableAt(cluster.world().now())));
         Image image = present(node);
-        verify(recovered.equals(image), "node %s would recover %s, derived is %s", node, recovered, image);
+        verify(recovered.equals(image), "node %s would recover %s, but the incremental image is %s", node, recovered, image);
         return recovered;
     }
 
     /**
-     * Recovers a copy of the present disk and lets its power fail again at the end, so that only what recovery made durable is left: that is
-     * what the next recovery has to go on from.
+     * Recovers a copy of the current disk, cuts its power again, and inspects the result. The next recovery can rely
+     * only on the data that the first recovery made durable.
      *
-     * @throws IOException if recovery refuses the disk, before or after
+     * @throws IOException if either recovery rejects the disk
      */
     Image recoverTwice(int node) throws IOException {
         long now = cluster.world().now();
@@ -140,7 +140,7 @@ final class DurableImages {
         return Recovered.inspect(new BridgedDisk(disk.durableAt(now)));
     }
 
-    /** Whether the image holds this entry, be it in a snapshot that covers it. */
+    /** Returns whether the image contains the entry, either in its log or in a snapshot that covers it. */
     static boolean holds(Image image, EntryId id) {
         if (id.index() <= image.snapshot().index()
                 || id.index() <= image.before().index()) {

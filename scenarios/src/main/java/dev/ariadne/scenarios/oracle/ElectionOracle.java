@@ -17,45 +17,48 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who leads, and by whose votes.
+ * Checks terms, votes and elections.
  *
  * <ul>
- *   <li>ElectionSafety: at most one leader a term, for the whole run, and nobody else speaks as one (O-ELECT)
- *   <li>OneVote: a node votes for one candidate a term, across restarts, and finds its vote again (O-VOTE, O-RECOV)
- *   <li>Elected: who leads has the votes of a quorum of the configuration that it has applied, of both quorums of a joint one
- *   <li>TermMonotonic: no term falls while a node runs, and no restart comes back below a term it promised something in (O-TERM)
- *   <li>PreVote: nobody takes over a term that was only asked about, no leader that checks its quorum helps to depose itself, and who
- *       campaigns after asking has heard of a quorum that it would be elected in that very term
+ *   <li>ElectionSafety: each term has at most one leader over the whole run, and no other node sends leader messages in
+ *       that term.
+ *   <li>OneVote: a node votes for at most one candidate per term, and recovers its vote after a restart.
+ *   <li>Elected: a leader has the votes of a quorum of its applied configuration. A joint configuration requires both
+ *       majorities.
+ *   <li>TermMonotonic: the term of a running node never decreases. A node never restarts in a term below one in which
+ *       it voted or acknowledged entries.
+ *   <li>PreVote: no node adopts the term of a pre-vote request or of a granted pre-vote. With CheckQuorum, a leader
+ *       never grants a pre-vote. A candidate campaigns only after a quorum has granted pre-votes for exactly that term.
  * </ul>
  */
 final class ElectionOracle {
-    private final GodView view;
+    private final GlobalView view;
 
-    /** Who led each term. */
+    /** The leader of each term. */
     private final Map<Long, Integer> leaders = new TreeMap<>();
 
-    /** Whom each node voted for, by term; survives crashes. */
+    /** Each node's votes by term. Kept across crashes. */
     private final Map<Integer, Map<Long, NodeId>> votes = new TreeMap<>();
 
-    /** The highest term in which each node promised anything; survives crashes. */
+    /** The highest term in which each node sent a vote or an acknowledgement. Kept across crashes. */
     private final Map<Integer, Long> promisedTerms = new TreeMap<>();
 
-    /** Who got votes, by term, whether or not they have arrived. */
+    /** The candidates for which votes were sent in each term, whether or not the votes arrived. */
     private final Map<Long, Set<NodeId>> votedFor = new TreeMap<>();
 
-    /** Whose vote has come to whom, by term and candidate; also of who was replaced since then, and was a voter when it sent it. */
+    /** The voters whose votes have arrived, by term and candidate. Includes nodes that were replaced after voting. */
     private final Map<Long, Map<NodeId, Set<NodeId>>> electors = new TreeMap<>();
 
-    /** Who would vote for whom, by term, as far as that has come to the candidate. */
+    /** The voters whose granted pre-votes have arrived, by term and candidate. */
     private final Map<Long, Map<NodeId, Set<NodeId>>> preElectors = new TreeMap<>();
 
-    /** For which term the pre-vote was that each node has heard of last. */
+    /** The term of the last granted pre-vote that each node received. */
     private final Map<Integer, Long> preVotes = new TreeMap<>();
 
-    /** Who campaigns without asking, because its leader has said so. */
+    /** The nodes that may skip the pre-vote because their leader sent them TimeoutNow. */
     private final Set<Integer> handedOver = new TreeSet<>();
 
-    ElectionOracle(GodView view) {
+    ElectionOracle(GlobalView view) {
         this.view = view;
     }
 
@@ -68,7 +71,7 @@ final class ElectionOracle {
                 seen.term >= promised,
                 "TermMonotonic",
                 node,
-                "recovers term %s after promises in %s",
+                "recovers term %s, but it voted or acknowledged entries in term %s",
                 seen.term,
                 promised);
         NodeId vote = votes(node).get(seen.term);
@@ -76,12 +79,12 @@ final class ElectionOracle {
                 vote == null || vote.equals(recovered.vote()),
                 "OneVote",
                 node,
-                "recovers %s after its vote for %s",
+                "recovers %s, but it voted for %s in that term",
                 recovered,
                 String.valueOf(vote));
     }
 
-    /** A node has said something that holds in this term. */
+    /** Records that a node sent a vote or an acknowledgement in the given term. */
     void promising(int node, long term) {
         promisedTerms.merge(node, term, Math::max);
     }
@@ -90,7 +93,7 @@ final class ElectionOracle {
         view.node(node).term = 0;
     }
 
-    /** What was promised under an identity that is gone binds nobody. */
+    /** Discards the node's votes. A new incarnation is not bound by the votes of the old one. */
     void wiping(int node) {
         votes(node).clear();
         promisedTerms.remove(node);
@@ -102,24 +105,24 @@ final class ElectionOracle {
 
     void roleChanged(int node, RaftEvent.RoleChanged e) {
         NodeView seen = view.node(node);
-        view.require(e.term() >= seen.term, "TermMonotonic", node, "term %s after %s", e.term(), seen.term);
+        view.require(e.term() >= seen.term, "TermMonotonic", node, "moves back to term %s from term %s", e.term(), seen.term);
         seen.term = e.term();
         seen.role = e.role();
         if (e.role() == Role.CANDIDATE) {
-            checkAsked(node, seen.configuration, e.term());
+            checkPreVoteQuorum(node, seen.configuration, e.term());
         }
         if (e.role() == Role.LEADER) {
             Integer other = leaders.putIfAbsent(e.term(), node);
-            view.require(other == null, "ElectionSafety", node, "term %s was led by node %s before", e.term(), other);
+            view.require(other == null, "ElectionSafety", node, "becomes leader of term %s, which node %s already led", e.term(), other);
             checkElected(node, seen.configuration, e.term());
             view.met(Situation.ELECTED_WHILE_JOINT, seen.configuration.isJoint());
             view.met(Situation.TWO_LEADERS, view.leaders() > 1);
         }
     }
 
-    private void checkAsked(int node, Configuration configuration, long term) {
-        boolean isAsked = handedOver.remove(node) || view.cluster().knobs().get(Knob.PRE_VOTE) == 0;
-        if (!isAsked) {
+    private void checkPreVoteQuorum(int node, Configuration configuration, long term) {
+        boolean skipsPreVote = handedOver.remove(node) || view.cluster().knobs().get(Knob.PRE_VOTE) == 0;
+        if (!skipsPreVote) {
             NodeId candidate = NodeId.of(node);
             Set<NodeId> granted = electors(preElectors, term, candidate);
             granted.add(candidate);
@@ -129,14 +132,17 @@ final class ElectionOracle {
                     2 * count > configuration.voters().size(),
                     "PreVote",
                     node,
-                    "campaigns in term %s, in which %s of %s would vote for it",
+                    "campaigns in term %s, in which only %s of %s would vote for it",
                     term,
                     granted,
                     configuration.voters());
         }
     }
 
-    /** Counts by no code of theirs: the votes that have come to it, and its own which is on its disk. */
+    /**
+     * Counts the votes that the leader received, plus its own vote if that is durable. Does not use the Raft library's
+     * quorum code, which is under test.
+     */
     private void checkElected(int leader, Configuration configuration, long term) {
         NodeId candidate = NodeId.of(leader);
         Set<NodeId> cast = electors(term, candidate);
@@ -158,7 +164,7 @@ final class ElectionOracle {
                 voters.stream().filter(cast::contains).count() >= quorum,
                 "Elected",
                 leader,
-                "leads term %s with the votes of %s, needed are %s of %s",
+                "leads term %s with the votes of %s, but needs %s of %s",
                 term,
                 cast,
                 quorum,
@@ -173,7 +179,7 @@ final class ElectionOracle {
         return all.computeIfAbsent(term, t -> new TreeMap<>()).computeIfAbsent(candidate, c -> new TreeSet<>());
     }
 
-    /** A vote, perhaps its own, leaves a node. */
+    /** Called when a node sends a vote, or a vote request that implies a vote for itself. */
     void voting(int node, long term, NodeId candidate) {
         Set<NodeId> candidates = votedFor.computeIfAbsent(term, t -> new TreeSet<>());
         candidates.add(candidate);
@@ -184,37 +190,37 @@ final class ElectionOracle {
                 other == null || other.equals(candidate),
                 "OneVote",
                 node,
-                "votes for %s in term %s after %s",
+                "votes for %s in term %s, but already voted for %s",
                 candidate,
                 term,
                 other);
     }
 
-    /** A vote for a node has come to it. */
+    /** Called when a candidate receives a granted vote. */
     void voted(int candidate, RequestVoteResponse vote) {
         electors(vote.term(), NodeId.of(candidate)).add(vote.from());
     }
 
-    /** A node hears that another would vote for it. */
+    /** Called when a pre-candidate receives a granted pre-vote. */
     void preVoted(int candidate, RequestVoteResponse answer) {
         electors(preElectors, answer.term(), NodeId.of(candidate)).add(answer.from());
         preVotes.put(candidate, answer.term());
     }
 
-    /** A node counts what it has just heard. */
+    /** Called when a pre-candidate counts the pre-vote that it has just received. */
     void preVoteCounted(int candidate, NodeId voter, long term) {
         long inTerm = preVotes.getOrDefault(candidate, term + 1);
         view.require(
                 voter.value() == candidate || inTerm == term + 1,
                 "PreVote",
                 candidate,
-                "asks for votes in term %s, and counts one of node %s for term %s",
+                "requests pre-votes for term %s, but counts a pre-vote from node %s for term %s",
                 term + 1,
                 voter,
                 inTerm);
     }
 
-    /** A node takes over the term of a message. */
+    /** Called when a node adopts the higher term of a message. */
     void higherTermSeen(int node, Message message) {
         boolean asks = message instanceof RequestVote request && request.isPreVote();
         boolean grants = message instanceof RequestVoteResponse answer && answer.preVote() && answer.granted();
@@ -227,12 +233,12 @@ final class ElectionOracle {
                 !(protectsLeader && view.node(node).leads()),
                 "PreVote",
                 node,
-                "leads term %s and sends %s",
+                "leads term %s but grants a pre-vote: %s",
                 view.node(node).term,
                 answer);
     }
 
-    /** A node is about to campaign because its leader has asked it to. */
+    /** Called when a node receives TimeoutNow and is about to campaign. */
     void askedToCampaign(int node, long term, NodeId by) {
         handedOver.add(node);
         Integer leader = leaders.get(term);
@@ -240,13 +246,13 @@ final class ElectionOracle {
                 leader != null && leader == by.value(),
                 "Handover",
                 node,
-                "campaigns at once in term %s, led by %s, because node %s asks it to",
+                "obeys TimeoutNow in term %s, whose leader is %s, although node %s sent it",
                 term,
                 String.valueOf(leader),
                 by);
     }
 
-    /** A message that only a leader sends leaves a node. */
+    /** Called when a node sends a message that only a leader may send. */
     void leading(int node, Message message) {
         Integer leader = leaders.get(message.term());
         if (leader == null || leader != node) {
@@ -254,7 +260,7 @@ final class ElectionOracle {
             view.report(
                     "ElectionSafety",
                     node,
-                    "sends " + kind + " as leader of term " + message.term() + ", led by " + leader);
+                    "sends " + kind + " as leader of term " + message.term() + ", whose leader is " + leader);
         }
     }
 }

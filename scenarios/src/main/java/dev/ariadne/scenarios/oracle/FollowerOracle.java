@@ -15,32 +15,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a follower makes of what it is told. A mistake here mostly does no harm, since something else has to go wrong as well; so these rules
- * are checked by themselves, at every message.
+ * Checks how a follower handles the messages that it receives. A bug here usually causes visible harm only together
+ * with another failure, so these rules are checked directly on every message.
  *
  * <ul>
- *   <li>CommitTold: a follower commits no further than the message in its hands says, nor than that describes its log (§5.3)
- *   <li>AcknowledgedTold: it acknowledges what is committed there, or what the leader of that term has described, and nothing behind that
- *   <li>Chunks: of a snapshot that arrives it has no more than the chunks of that very snapshot
- *   <li>NewestSnapshot: a restart goes on from the newest snapshot on the disk
- *   <li>LogKept: a log whose end was replaced reads as it was written, whatever the storage still answers
+ *   <li>CommitTold: a follower commits no further than the commit index in the current message, and no further than the
+ *       last entry that this message covers (§5.3).
+ *   <li>AcknowledgedTold: a follower acknowledges only entries that it has committed or that the leader of that term
+ *       has sent or matched.
+ *   <li>Chunks: a follower reports no more bytes of a snapshot than it has received in chunks of that snapshot.
+ *   <li>NewestSnapshot: a restart uses the newest snapshot on the disk.
+ *   <li>LogKept: after its tail is overwritten, a log returns the new entries, even if the storage still completes
+ *       earlier writes.
  * </ul>
  */
 final class FollowerOracle {
-    /** Inputs after its end was replaced for which a log is compared: longer than answers of the storage are on their way. */
+    /** The number of inputs after a truncation for which the log is compared. Outlasts pending storage responses. */
     private static final int COMPARISONS = 100;
 
-    /** A snapshot file on its way. */
+    /** Identifies a snapshot file that is being transferred. */
     private record Transfer(EntryId last, long size) {}
 
-    private static final class Told {
-        /** By the message in hand. */
+    private static final class Received {
+        /** The highest commit index that the current message allows. */
         long commit;
 
-        /** Of all snapshots that were sent, whose installation may take its time. */
+        /** The highest index of all snapshots received. Installing a snapshot can outlast the current message. */
         long snapshot;
 
-        /** The last entry that the leader of this term has described, and found here. */
+        /** The highest index that the leader of {@link #describedTerm} has sent or matched in an accepted append. */
         long describedIndex;
 
         long describedTerm;
@@ -49,18 +52,18 @@ final class FollowerOracle {
         int comparisons;
     }
 
-    private final GodView view;
-    private final List<Told> told = new ArrayList<>();
+    private final GlobalView view;
+    private final List<Received> byNode = new ArrayList<>();
 
-    FollowerOracle(GodView view) {
+    FollowerOracle(GlobalView view) {
         this.view = view;
     }
 
-    private Told told(int node) {
-        while (told.size() < node) {
-            told.add(new Told());
+    private Received receivedBy(int node) {
+        while (byNode.size() < node) {
+            byNode.add(new Received());
         }
-        return told.get(node - 1);
+        return byNode.get(node - 1);
     }
 
     void up(int node, long snapshot) {
@@ -75,18 +78,18 @@ final class FollowerOracle {
                 snapshot >= newest,
                 "NewestSnapshot",
                 node,
-                "goes on from the snapshot up to %s, and has one up to %s",
+                "restarts from the snapshot at index %s, but has a newer one at index %s",
                 snapshot,
                 newest);
     }
 
     void wiping(int node) {
-        told(node);
-        told.set(node - 1, new Told());
+        receivedBy(node);
+        byNode.set(node - 1, new Received());
     }
 
     void receiving(int node, Message message) {
-        Told known = told(node);
+        Received known = receivedBy(node);
         known.commit = 0;
         if (message instanceof AppendEntries m) {
             long last = m.prev().index() + m.entries().size();
@@ -107,10 +110,10 @@ final class FollowerOracle {
         }
     }
 
-    private void describe(int node, Told known, AppendEntries m, long last) {
+    private void describe(int node, Received known, AppendEntries m, long last) {
         LogModel log = view.node(node).log;
         if (log != null
-                && m.term() >= known.describedTerm // else the follower takes no notice
+                && m.term() >= known.describedTerm // otherwise the follower ignores the message
                 && log.holds(m.prev().index())
                 && log.get(m.prev().index()).id().equals(m.prev())) {
             known.describedIndex = m.term() == known.describedTerm ? Math.max(known.describedIndex, last) : last;
@@ -119,24 +122,24 @@ final class FollowerOracle {
     }
 
     void committed(int node, long to) {
-        Told known = told(node);
+        Received known = receivedBy(node);
         view.require(
                 view.node(node).leads() || to <= Math.max(known.commit, known.snapshot),
                 "CommitTold",
                 node,
-                "commits %s, and was told of %s",
+                "commits index %s, but the message allows only %s",
                 to,
                 known.commit);
     }
 
     void sending(int node, Message message) {
-        Told known = told(node);
+        Received known = receivedBy(node);
         if (message instanceof AppendEntriesResponse m && m.accepted() && m.term() == known.describedTerm) {
             view.require(
                     m.index() <= Math.max(known.describedIndex, view.node(node).commit),
                     "AcknowledgedTold",
                     node,
-                    "acknowledges %s in term %s, of which it was told up to %s",
+                    "acknowledges index %s in term %s, but the leader has sent entries only up to %s",
                     m.index(),
                     m.term(),
                     known.describedIndex);
@@ -146,20 +149,20 @@ final class FollowerOracle {
                     m.received() <= received,
                     "Chunks",
                     node,
-                    "says that it has %s bytes of the snapshot %s, and was sent %s",
+                    "reports %s bytes of snapshot %s, but received only %s",
                     m.received(),
                     m.last(),
                     received);
         }
     }
 
-    /** The end of a log was replaced. */
+    /** Called when the tail of the node's log is overwritten. */
     void replaced(int node) {
-        told(node).comparisons = COMPARISONS;
+        receivedBy(node).comparisons = COMPARISONS;
     }
 
     void handled(int node) {
-        Told known = told(node);
+        Received known = receivedBy(node);
         LogModel log = view.node(node).log;
         var server = view.cluster().server(node);
         if (known.comparisons == 0 || log == null || server == null) {
@@ -174,7 +177,7 @@ final class FollowerOracle {
                     term == log.get(index).id().term(),
                     "LogKept",
                     node,
-                    "reads entry %s of term %s, and has appended %s",
+                    "reads index %s with term %s, but appended %s",
                     index,
                     term,
                     log.get(index).id());

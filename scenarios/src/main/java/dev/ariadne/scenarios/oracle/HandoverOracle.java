@@ -7,20 +7,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How leadership is handed over.
+ * Checks leadership transfers.
  *
  * <ul>
- *   <li>Handover: a leader asks only a voter that durably holds its whole log to campaign at once, appends nothing while it hands
- *       over, and nobody follows such a request but of who leads its term
+ *   <li>Handover: a leader sends TimeoutNow only to a voter that durably holds its whole log, and appends nothing
+ *       during the transfer. A node obeys TimeoutNow only from the leader of its term (checked in {@link
+ *       ElectionOracle}).
  * </ul>
  */
 final class HandoverOracle {
-    private final GodView view;
+    private final GlobalView view;
 
-    /** The term in which each node last began to hand over, if it still may. */
+    /** The term in which each node last began a transfer. Removed when the node appends again as leader. */
     private final Map<Integer, Long> begun = new TreeMap<>();
 
-    HandoverOracle(GodView view) {
+    HandoverOracle(GlobalView view) {
         this.view = view;
     }
 
@@ -34,7 +35,7 @@ final class HandoverOracle {
                 seen.configuration.isVoter(successor),
                 "Handover",
                 leader,
-                "hands over to node %s, which has no vote in %s",
+                "transfers leadership to node %s, which is not a voter in %s",
                 successor,
                 seen.configuration);
         Image image = view.image(successor, leader);
@@ -43,7 +44,7 @@ final class HandoverOracle {
                     DurableImages.holds(image, seen.log.last().id()),
                     "Handover",
                     leader,
-                    "hands over to node %s, which holds the log up to %s and lacks %s",
+                    "transfers leadership to node %s, whose log ends at %s and lacks %s",
                     successor,
                     image.last(),
                     seen.log.last().id());
@@ -55,7 +56,7 @@ final class HandoverOracle {
                 status.transferee() == null,
                 "Handover",
                 leader,
-                "appends up to %s while it hands over to node %s",
+                "appends up to %s while transferring leadership to node %s",
                 status.last(),
                 String.valueOf(status.transferee()));
         Long term = begun.remove(leader);

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an oracle knows of one replica's log: the name of each entry, and a hash of all entries up to it. */
+/** The oracles' copy of one replica's log: the ID of each entry, and a hash of the log up to that entry. */
 final class LogModel {
     /**
-     * An entry, and a hash over it and everything before it: equal hashes mean equal logs.
+     * An entry with a hash of the log up to and including it. Equal hashes mean equal logs.
      *
-     * @param entry null where only its name was ever seen, or it is the one before the first
+     * @param entry null if only the ID was ever observed, or if this link precedes the first entry
      */
     record Link(EntryId id, long chain, @Nullable Entry entry) {
         static final Link ZERO = new Link(EntryId.ZERO, 0, null);
@@ -22,7 +22,7 @@ final class LogModel {
             return id.equals(other.id) && chain == other.chain;
         }
 
-        /** The link of what follows this. */
+        /** Returns the link for the entry that follows this one. */
         Link then(Entry next) {
             long hash = 31 * (31 * (31 * chain + next.term()) + next.index())
                     + (next.change() == null
@@ -35,7 +35,7 @@ final class LogModel {
     private Link base;
     private final List<Link> links = new ArrayList<>();
 
-    /** The indexes of the changes of the membership among them, in order. */
+    /** The indexes of the membership changes in {@link #links}, in ascending order. */
     private final List<Long> changes = new ArrayList<>();
 
     LogModel(Link base) {
@@ -61,7 +61,7 @@ final class LogModel {
                 : links.get((int) (index - base.id().index() - 1));
     }
 
-    /** The last change of the membership before an index; zero if the log holds none. */
+    /** Returns the index of the last membership change before the given index, or zero if there is none. */
     long lastChangeBefore(long index) {
         int last = changes.size() - 1;
         while (last >= 0 && changes.get(last) >= index) {

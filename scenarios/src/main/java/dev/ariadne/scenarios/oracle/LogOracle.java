@@ -14,27 +14,29 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is in the logs.
+ * Checks the contents of the logs.
  *
  * <ul>
- *   <li>LogMatching: indexes without gap, terms that never fall, and entries of the same name follow the same log (O-LTERM, O-LOGM)
- *   <li>LeaderAppendOnly: a leader neither removes nor replaces entries of its own (O-APPONLY)
- *   <li>CommittedStays, in part: nobody gives up what is committed, whether it knows that or not (O-NOPOP)
+ *   <li>LogMatching: indexes have no gaps, terms never decrease, and entries with the same index and term have the same
+ *       preceding entries.
+ *   <li>LeaderAppendOnly: a leader never removes or overwrites entries in its own log.
+ *   <li>CommittedStays (shared with {@link CommitOracle}): no node discards a committed entry, even if it does not know
+ *       that the entry is committed.
  * </ul>
  */
 final class LogOracle {
-    private final GodView view;
+    private final GlobalView view;
 
-    /** Every entry that ever was in a log. */
+    /** Every entry that any log has ever contained. */
     private final Map<EntryId, Link> registry = new LinkedHashMap<>();
 
-    /** Where the log of each node ended when it went down. */
+    /** The last entry of each node's log when the node went down. */
     private final Map<Integer, EntryId> lasts = new TreeMap<>();
 
-    LogOracle(GodView view) {
+    LogOracle(GlobalView view) {
         this.view = view;
         registry.put(EntryId.ZERO, Link.ZERO);
-        registry.put(view.canon().base().id(), view.canon().base());
+        registry.put(view.committedLog().base().id(), view.committedLog().base());
     }
 
     void up(int node, KvServer server) {
@@ -60,19 +62,19 @@ final class LogOracle {
         view.node(node).log = null;
     }
 
-    /** The link at the base of a log, which only committed entries may precede. */
+    /** Returns the link at the base of a log, and checks that the base entry is committed. */
     private Link committedLink(int node, EntryId base) {
         if (base.index() == 0) {
             return Link.ZERO;
         }
-        Canon canon = view.canon();
-        if (base.index() > canon.last()) {
-            view.report("CommittedStays", node, "the log begins after " + base + ", never committed");
+        CommittedLog committedLog = view.committedLog();
+        if (base.index() > committedLog.last()) {
+            view.report("CommittedStays", node, "its log begins after " + base + ", which was never committed");
             return new Link(base, 0, null);
         }
-        Link link = canon.get(base.index());
+        Link link = committedLog.get(base.index());
         view.require(
-                link.id().equals(base), "CommittedStays", node, "the log begins after %s, not %s", base, link.id());
+                link.id().equals(base), "CommittedStays", node, "its log begins after %s, but %s was committed at that index", base, link.id());
         return link;
     }
 
@@ -84,12 +86,12 @@ final class LogOracle {
         }
         if (first <= log.last().id().index()) {
             view.counts().add(Count.LOGS_TRUNCATED, 1);
-            view.require(e.role() != Role.LEADER, "LeaderAppendOnly", node, "replaces its entry %s", first);
-            view.require(first > view.node(node).commit, "CommittedStays", node, "replaces %s, committed", first);
+            view.require(e.role() != Role.LEADER, "LeaderAppendOnly", node, "overwrites index %s of its own log as leader", first);
+            view.require(first > view.node(node).commit, "CommittedStays", node, "overwrites committed index %s", first);
             if (first <= log.base().id().index()) {
-                return; // all of it committed, so that this is reported already
+                return; // these entries are committed, so the check above has reported the violation
             }
-            checkNotCanonical(node, log, first);
+            checkNotCommitted(node, log, first);
             view.met(Situation.REPLACED_ON_MAJORITY, isOnMajority(node, log.get(first)));
             log.truncateFrom(first);
         }
@@ -106,17 +108,17 @@ final class LogOracle {
         return copies > voters.size() / 2;
     }
 
-    /** What is committed anywhere stays where it is, known to be committed or not. */
-    private void checkNotCanonical(int node, LogModel log, long index) {
-        boolean canonical = index <= view.canon().last()
-                && log.get(index).isSameAs(view.canon().get(index));
-        view.require(!canonical, "CommittedStays", node, "gives up %s, which is committed elsewhere", index);
+    /** Checks that the entry about to be discarded is not committed on any node. */
+    private void checkNotCommitted(int node, LogModel log, long index) {
+        boolean committed = index <= view.committedLog().last()
+                && log.get(index).isSameAs(view.committedLog().get(index));
+        view.require(!committed, "CommittedStays", node, "discards index %s, which another node has committed", index);
     }
 
     private void append(int node, LogModel log, Entry entry) {
         EntryId last = log.last().id();
-        view.require(entry.index() == last.index() + 1, "LogMatching", node, "%s follows %s", entry.id(), last);
-        view.require(entry.term() >= last.term(), "LogMatching", node, "%s follows %s", entry.id(), last);
+        view.require(entry.index() == last.index() + 1, "LogMatching", node, "appends %s directly after %s", entry.id(), last);
+        view.require(entry.term() >= last.term(), "LogMatching", node, "appends %s directly after %s", entry.id(), last);
         if (view.isViolated()) {
             return;
         }
@@ -126,7 +128,7 @@ final class LogOracle {
                 known == null || known.isSameAs(link),
                 "LogMatching",
                 node,
-                "%s follows two different logs",
+                "entry %s has different contents or predecessors in two logs",
                 entry.id());
         log.append(known == null ? link : known);
     }
@@ -138,7 +140,7 @@ final class LogOracle {
                     Situation.SNAPSHOT_OVER_LOG,
                     log.last().id().index() > log.base().id().index());
             if (log.last().id().index() > last.index() && log.holds(last.index())) {
-                checkNotCanonical(node, log, last.index() + 1);
+                checkNotCommitted(node, log, last.index() + 1);
             }
             log.reset(committedLink(node, last));
         }

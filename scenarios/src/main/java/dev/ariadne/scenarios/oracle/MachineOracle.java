@@ -19,44 +19,45 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What state machines make of the log, and clients are told of it.
+ * Checks the state machines, and the responses to clients, against {@link ModelMachine}.
  *
  * <ul>
- *   <li>StateMachineSafety: a machine applies nothing that is not committed, and its state is that of a model which has applied as
- *       much, every call of every client at most once (O-CANON, O-APPLY)
- *   <li>Answered: what a client is told is done is committed, and the answer is the model's, reads included (O-APPLY, O-PERSIST)
- *   <li>Acknowledged: at the end of a run, each write that was acknowledged took effect once, each that was refused did not, each
- *       of unknown outcome at most once, and each value that was read had been written (O-ACK)
+ *   <li>StateMachineSafety: a state machine applies only committed entries, and its state equals the model's at the
+ *       same index. Each client request takes effect at most once.
+ *   <li>Answered: a successful response to a command corresponds to a committed entry. Every result, including that of
+ *       a read, equals the model's.
+ *   <li>Acknowledged: at the end of a run, each acknowledged write took effect once, each rejected write never, and
+ *       each indeterminate write at most once. Every value that was read had been written.
  * </ul>
  */
 final class MachineOracle {
-    private final GodView view;
+    private final GlobalView view;
     private final ModelMachine model;
 
-    MachineOracle(GodView view, ModelMachine model) {
+    MachineOracle(GlobalView view, ModelMachine model) {
         this.view = view;
         this.model = model;
     }
 
-    /** The model, which has applied all that is committed. */
+    /** Returns the model, after applying all committed entries to it. */
     ModelMachine model() {
-        while (model.applied() < view.canon().last()) {
-            Entry next = view.canon().get(model.applied() + 1).entry();
+        while (model.applied() < view.committedLog().last()) {
+            Entry next = view.committedLog().get(model.applied() + 1).entry();
             model.apply(Objects.requireNonNull(next));
         }
         return model;
     }
 
     void applied(int node, long applied, long digest) {
-        long committed = view.canon().last();
+        long committed = view.committedLog().last();
         if (applied > committed) {
-            view.report("StateMachineSafety", node, "has applied " + applied + ", committed is " + committed);
+            view.report("StateMachineSafety", node, "has applied index " + applied + ", but the highest committed index is " + committed);
         } else {
             view.require(
                     digest == model().digest(applied),
                     "StateMachineSafety",
                     node,
-                    "its state after entry %s is not the model's",
+                    "its state after entry %s differs from the model",
                     applied);
         }
     }
@@ -73,7 +74,7 @@ final class MachineOracle {
                     model().answers(command, done.result()),
                     "Answered",
                     node,
-                    "%s is answered with %s, which no committed entry led to",
+                    "responds to %s with %s, which no committed entry produced",
                     command,
                     done.result());
         } else if (request.body() instanceof Read read) {
@@ -93,14 +94,14 @@ final class MachineOracle {
                 result.equals(there),
                 "Answered",
                 node,
-                "%s is answered with %s after entry %s, the model's is %s",
+                "responds to %s with %s after entry %s, but the model returns %s",
                 read,
                 result,
                 applied,
                 there);
     }
 
-    /** What is read, however. */
+    /** Unwraps a stale or leased read. */
     private static Read inner(Read read) {
         if (read instanceof Stale stale) {
             return stale.read();
@@ -108,7 +109,7 @@ final class MachineOracle {
         return read instanceof Leased leased ? leased.read() : read;
     }
 
-    /** None is left out, and none is of the future. */
+    /** Checks that a watch response omits no change and contains none that the node has not applied. */
     private void checkWatch(int node, Watch watch, Result result, long applied) {
         if (result instanceof Result.Forgotten forgotten) {
             view.met(Situation.WATCH_TOO_LATE);
@@ -116,7 +117,7 @@ final class MachineOracle {
                     watch.after() < forgotten.oldest() && forgotten.oldest() <= applied,
                     "Answered",
                     node,
-                    "%s is answered with %s after entry %s",
+                    "responds to %s with %s after entry %s",
                     watch,
                     forgotten,
                     applied);
@@ -130,17 +131,17 @@ final class MachineOracle {
                             && answer.revision() <= Math.max(applied, watch.after()),
                     "Answered",
                     node,
-                    "%s is answered with %s after entry %s, the model's changes are %s",
+                    "responds to %s with %s after entry %s, but the model's changes are %s",
                     watch,
                     answer,
                     applied,
                     there);
         } else {
-            view.report("Answered", node, watch + " is answered with " + result);
+            view.report("Answered", node, "responds to " + watch + " with " + result);
         }
     }
 
-    /** Compares a whole state, at a moment when it may take time. */
+    /** Compares the complete state with the model. This is slow, so it is not done after every entry. */
     void checkWhole(int node, KvState state) {
         view.require(
                 state.applied() != model().applied()
@@ -148,7 +149,7 @@ final class MachineOracle {
                                 && model().isOpen(state.sessions().byId())),
                 "StateMachineSafety",
                 node,
-                "its map or its sessions after entry %s are not the model's",
+                "its map or its sessions after entry %s differ from the model",
                 state.applied());
     }
 
@@ -158,7 +159,7 @@ final class MachineOracle {
             switch (operation.function()) {
                 case "get" -> checkRead(key, operation);
                 case "put", "cas" -> checkWrite(key, operation);
-                default -> {} // a delete leaves nothing to be found
+                default -> {} // a delete has no unique value to look up
             }
         }
     }
@@ -166,7 +167,7 @@ final class MachineOracle {
     private void checkRead(Bytes key, Operation read) {
         if (read.output() instanceof String value) {
             int times = model().writings(key, Bytes.utf8(value));
-            view.require(times > 0, "Acknowledged", 0, "%s read what nobody wrote: %s", key, value);
+            view.require(times > 0, "Acknowledged", 0, "a read of %s returned %s, which was never written", key, value);
         }
     }
 
@@ -185,10 +186,10 @@ final class MachineOracle {
             case FAIL -> times == 0;
             case UNKNOWN -> times <= 1;
         };
-        view.require(right, "Acknowledged", 0, "%s took effect %s times, its client saw %s", value, times, write);
+        view.require(right, "Acknowledged", 0, "the write of %s took effect %s times, but its client saw %s", value, times, write);
     }
 
-    /** What a put writes, or a compare-and-set if it finds what it expects. */
+    /** Returns the value that a put or a successful compare-and-set writes. */
     private static @Nullable String written(@Nullable Object input) {
         Object value = input instanceof List<?> expectedAndNew ? expectedAndNew.get(1) : input;
         return value instanceof String text ? text : null;

@@ -17,37 +17,37 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Who takes part, and where (O-CONF).
+ * Checks configurations and membership changes.
  *
  * <ul>
- *   <li>Membership: the configuration of a node is what the changes among the entries that it has applied make of the first; equal
- *       applied indexes mean equal contacts
- *   <li>Overlap: any quorum of a configuration shares a voter with any quorum of the one that follows it
- *   <li>OneChange: a leader appends no change of the membership before it has applied all those before it in its log
- *   <li>LeaderVotes: whoever becomes leader has a vote
+ *   <li>Membership: a node's configuration equals the initial configuration plus the changes that the node has applied.
+ *       Nodes with the same applied index have the same address book.
+ *   <li>Overlap: every quorum of a configuration shares a voter with every quorum of the next configuration.
+ *   <li>OneChange: a leader appends a membership change only after it has applied all earlier changes in its log.
+ *   <li>LeaderVotes: only a voter becomes leader.
  * </ul>
  */
 final class MembershipOracle {
-    /** In which the first members are written into every log. */
+    /** The term of the entries that add the initial members to every log. */
     private static final long BOOTSTRAP_TERM = 1;
 
-    private final GodView view;
+    private final GlobalView view;
 
-    /** What holds from some index on, by all that is committed. */
+    /** The committed configurations, keyed by the index at which each takes effect. */
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
 
-    /** Up to where {@link #configurations} is known. */
+    /** The last index that {@link #configurations} includes. */
     private long folded;
 
     private final Map<Long, AddressBook> contacts = new TreeMap<>();
 
-    /** Up to where each node restored a snapshot: only from there on does its state agree with its configuration. */
+    /** The index of each node's last installed snapshot. Below that index, its state and configuration may disagree. */
     private final Map<Integer, Long> restored = new TreeMap<>();
 
-    /** @param first who takes part at first; nobody if the log says it */
-    MembershipOracle(GodView view, Configuration first) {
+    /** @param first the initial configuration, or the empty one if the log adds the initial members */
+    MembershipOracle(GlobalView view, Configuration first) {
         this.view = view;
-        folded = view.canon().last();
+        folded = view.committedLog().last();
         configurations.put(0L, Configuration.EMPTY);
         configurations.put(folded, first);
     }
@@ -67,10 +67,10 @@ final class MembershipOracle {
 
     void elected(int node) {
         Configuration configuration = view.node(node).configuration;
-        view.require(configuration.isVoter(NodeId.of(node)), "LeaderVotes", node, "leads %s", configuration);
+        view.require(configuration.isVoter(NodeId.of(node)), "LeaderVotes", node, "becomes leader, but is not a voter in %s", configuration);
     }
 
-    /** A leader has appended entries; it has applied so much. */
+    /** Called when a leader appends entries. {@code applied} is the leader's applied index. */
     void appendedByLeader(int node, List<Entry> entries, long applied) {
         LogModel log = view.node(node).log;
         for (Entry entry : entries) {
@@ -80,7 +80,7 @@ final class MembershipOracle {
                         before <= applied,
                         "OneChange",
                         node,
-                        "appends the change %s when it has applied %s, and another change is at %s",
+                        "appends the membership change %s at applied index %s, before applying the change at index %s",
                         entry.id(),
                         applied,
                         before);
@@ -89,7 +89,7 @@ final class MembershipOracle {
     }
 
     void applied(int node, long applied, KvServer server) {
-        if (applied < restored.getOrDefault(node, 0L) || applied > view.canon().last()) {
+        if (applied < restored.getOrDefault(node, 0L) || applied > view.committedLog().last()) {
             return;
         }
         fold();
@@ -99,27 +99,30 @@ final class MembershipOracle {
                 there.equals(expected),
                 "Membership",
                 node,
-                "after entry %s it is %s, by the log %s",
+                "its configuration after entry %s is %s, but the log yields %s",
                 applied,
                 there,
                 expected);
         AddressBook here = server.node().addresses();
         AddressBook first = contacts.putIfAbsent(applied, here);
         if (first != null && !first.equals(here)) {
-            view.report("Membership", node, "after entry " + applied + " it knows " + here + ", others " + first);
+            view.report("Membership", node, "its address book after entry " + applied + " is " + here + ", but other nodes have " + first);
         }
     }
 
-    /** Whether these nodes hold a quorum of every configuration that counts on any node, or may once more of its log is committed. */
+    /**
+     * Returns whether the nodes form a quorum of every configuration that is in effect on any node, or that could take
+     * effect when more of a node's log is committed.
+     */
     boolean isCore(List<Integer> nodes) {
         List<NodeId> ids = nodes.stream().map(NodeId::of).toList();
         int all = (1 << ids.size()) - 1;
-        return counting().stream().allMatch(configuration -> isQuorum(configuration, ids, all));
+        return possibleConfigurations().stream().allMatch(configuration -> isQuorum(configuration, ids, all));
     }
 
-    /** The voters of every such configuration, both halves of a joint one on their own. */
+    /** Returns the voters of each configuration that {@link #isCore} considers. A joint one yields two groups. */
     List<List<Integer>> voterGroups() {
-        return counting().stream()
+        return possibleConfigurations().stream()
                 .flatMap(configuration -> Stream.of(configuration.voters(), configuration.votersOutgoing()))
                 .filter(voters -> !voters.isEmpty())
                 .map(voters -> voters.stream().map(voter -> (int) voter.value()).toList())
@@ -127,7 +130,7 @@ final class MembershipOracle {
                 .toList();
     }
 
-    private List<Configuration> counting() {
+    private List<Configuration> possibleConfigurations() {
         fold();
         List<Configuration> found = new ArrayList<>();
         found.add(configurations.lastEntry().getValue());
@@ -137,7 +140,7 @@ final class MembershipOracle {
             if (server != null) {
                 Status status = server.node().status();
                 found.add(at(status.hardState().commit()));
-                long from = Math.max(status.firstIndex(), view.canon().last() + 1);
+                long from = Math.max(status.firstIndex(), view.committedLog().last() + 1);
                 uncommitted(
                         server.node().entries(from, Math.max(from, status.last().index() + 1)), found);
             } else if (image != null) {
@@ -153,25 +156,25 @@ final class MembershipOracle {
         return configurations.floorEntry(index).getValue();
     }
 
-    /** What the changes in the part of a log that is not committed would lead to, one after the other. */
+    /** Adds to {@code found} the configurations that the uncommitted changes in a log would produce, in order. */
     private void uncommitted(List<Entry> entries, List<Configuration> found) {
         Configuration configuration = configurations.lastEntry().getValue();
         for (Entry entry : entries) {
-            ConfChange change = entry.index() > view.canon().last() ? entry.change() : null;
+            ConfChange change = entry.index() > view.committedLog().last() ? entry.change() : null;
             try {
                 configuration = change == null
                         ? configuration
                         : Changer.apply(configuration, change).configuration();
                 found.add(configuration);
             } catch (ConfChangeException e) {
-                return; // of a log that is never committed from here on
+                return; // the rest of this log can never be committed
             }
         }
     }
 
     private void fold() {
-        while (folded < view.canon().last()) {
-            Entry entry = view.canon().get(++folded).entry();
+        while (folded < view.committedLog().last()) {
+            Entry entry = view.committedLog().get(++folded).entry();
             if (entry != null && entry.change() != null) {
                 fold(entry, entry.change());
             }
@@ -187,7 +190,7 @@ final class MembershipOracle {
                 view.counts().add(Count.MEMBERSHIP_CHANGES, isFirst ? 0 : 1);
                 view.counts().add(Count.JOINT_CONFIGURATIONS, after.isJoint() ? 1 : 0);
                 view.require(
-                        overlap(before, after), "Overlap", 0, "entry %s makes of %s %s", entry.id(), before, after);
+                        overlap(before, after), "Overlap", 0, "entry %s changes the configuration from %s to %s, but their quorums do not overlap", entry.id(), before, after);
                 configurations.put(entry.index(), after);
                 view.met(Situation.LEARNER_PROMOTED, before.learners().stream().anyMatch(after::isVoter));
                 view.met(Situation.VOTER_DEMOTED, before.voters().stream().anyMatch(after::isLearner));
@@ -198,7 +201,10 @@ final class MembershipOracle {
         }
     }
 
-    /** Tries every set of nodes: is it a quorum of the one, and what is left a quorum of the other? */
+    /**
+     * Returns whether all quorums of the two configurations intersect. Tries every subset of the nodes, looking for a
+     * quorum of the first whose complement is a quorum of the second.
+     */
     private static boolean overlap(Configuration one, Configuration other) {
         List<NodeId> nodes = new ArrayList<>(one.members());
         other.members().stream().filter(node -> !nodes.contains(node)).forEach(nodes::add);

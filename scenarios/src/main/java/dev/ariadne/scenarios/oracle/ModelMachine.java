@@ -27,14 +27,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store as its specification tells it, run once over what was committed: by no code of the machine's, and with all that ever
- * happened kept, so that it answers for every index.
+ * A reference model of the store, written independently of the production state machine. It applies each committed
+ * entry once and keeps the full history, so it can be queried at any index.
  */
 final class ModelMachine {
-    /** A call of a client, which entries may carry more than once. */
+    /** Identifies a client request. Because of retries, several entries may carry the same request. */
     private record Call(long session, long sequence) {}
 
-    /** A value that was given to a key. */
+    /** A value that was written to a key. */
     private record Writing(Bytes key, Bytes value) {}
 
     private static final class Session {
@@ -49,31 +49,31 @@ final class ModelMachine {
     private final int sessionsMax;
     private Consumer<Situation> met;
 
-    /** All that it has applied, of earlier clusters too. */
+    /** All applied entries, including those of earlier clusters. */
     private final List<Entry> entries = new ArrayList<>();
 
-    /** What each key held from some index on; null for nothing. */
+    /** Each key's values by the index at which they were written. Null means deleted. */
     private final Map<Bytes, TreeMap<Long, @Nullable Bytes>> values = new TreeMap<>();
 
-    /** What each entry changed, if it changed a key. */
+    /** The change made by each entry that changed a key. */
     private final TreeMap<Long, Result.Change> changes = new TreeMap<>();
 
-    /** Open sessions, the one that was used last at the end. */
+    /** The open sessions, least recently used first. */
     private final LinkedHashMap<Long, Session> sessions = new LinkedHashMap<>();
 
-    /** What the entries of a call led to, each answer once: a retry may have come too late for the first. */
+    /** The distinct results of each request. A late retry may get a different result than the first attempt. */
     private final Map<Call, List<Result>> results = new LinkedHashMap<>();
 
     private final Map<Long, Result> opened = new LinkedHashMap<>();
     private final Map<Writing, Integer> writings = new LinkedHashMap<>();
 
-    /** What the present cluster began after. */
+    /** The index after which the current cluster's log begins. */
     private long beginning;
 
-    /** By applied index, from {@link #beginning} on. */
+    /** The state digests by applied index, starting at {@link #beginning}. */
     private final List<Long> digests = new ArrayList<>(List.of(0L));
 
-    /** @param met hears of what the entries bring about */
+    /** @param met notified of the situations that applied entries cause */
     ModelMachine(int sessionsMax, Consumer<Situation> met) {
         this.sessionsMax = sessionsMax;
         this.met = met;
@@ -83,12 +83,12 @@ final class ModelMachine {
         return beginning + digests.size() - 1;
     }
 
-    /** What the digest of a state must be that has applied so much. */
+    /** Returns the expected digest of a state with the given applied index. */
     long digest(long applied) {
         return applied == 0 ? 0 : digests.get((int) (applied - beginning));
     }
 
-    /** Another one that has applied all up to an entry, and nothing after it. */
+    /** Returns a new model that has applied only the entries up to index {@code last}. */
     ModelMachine upTo(long last) {
         ModelMachine other = new ModelMachine(sessionsMax, situation -> {});
         for (Entry entry : entries) {
@@ -102,7 +102,7 @@ final class ModelMachine {
         return other;
     }
 
-    /** The next entry is the first of a new cluster, and comes after this index. */
+    /** Skips to the given index, after which the log of a new cluster begins. */
     void beginAfter(long index) {
         if (index > applied()) {
             long digest = digest(applied());
@@ -112,7 +112,9 @@ final class ModelMachine {
         }
     }
 
-    /** The keys that hold something else after all that was applied than after an earlier entry, and what they held there. */
+    /**
+     * Returns the keys whose current value differs from their value at index {@code earlier}, with the earlier values.
+     */
     Map<Bytes, @Nullable Bytes> changedSince(long earlier) {
         Map<Bytes, @Nullable Bytes> changed = new TreeMap<>();
         for (Bytes key : values.keySet()) {
@@ -124,7 +126,7 @@ final class ModelMachine {
         return changed;
     }
 
-    /** The value of a key after an entry. */
+    /** Returns the value of a key at the given applied index. */
     @Nullable
     Bytes value(Bytes key, long applied) {
         TreeMap<Long, @Nullable Bytes> history = values.get(key);
@@ -132,14 +134,14 @@ final class ModelMachine {
         return last == null ? null : last.getValue();
     }
 
-    /** The index of the entry that gave the key its value; zero if it has none. */
+    /** Returns the index of the entry that wrote the key's value, or zero if the key is absent. */
     private long revision(Bytes key, long applied) {
         TreeMap<Long, @Nullable Bytes> history = values.get(key);
         Map.Entry<Long, @Nullable Bytes> last = history == null ? null : history.floorEntry(applied);
         return last == null || last.getValue() == null ? 0 : last.getKey();
     }
 
-    /** Whether a map is what an entry left: nothing else, and nothing missing. */
+    /** Returns whether the map equals the model's contents at the given applied index. */
     boolean holds(Map<Bytes, Stored> map, long applied) {
         Map<Bytes, Stored> own = new TreeMap<>();
         for (Bytes key : values.keySet()) {
@@ -151,7 +153,7 @@ final class ModelMachine {
         return own.equals(map);
     }
 
-    /** What a read shows after an entry. */
+    /** Returns the result of a read at the given applied index. */
     Result read(Read read, long applied) {
         if (read instanceof Get get) {
             return new Result.Value(value(get.key(), applied), revision(get.key(), applied));
@@ -179,7 +181,7 @@ final class ModelMachine {
         return new Result.Page(pairs, false, applied);
     }
 
-    /** What changed under a prefix after one revision and up to another. */
+    /** Returns the changes under a prefix with a revision greater than {@code after} and at most {@code last}. */
     List<Result.Change> changes(Bytes prefix, long after, long last) {
         return changes.subMap(after, false, Math.max(after, last), true).values().stream()
                 .filter(change -> begins(change.key(), prefix))
@@ -191,7 +193,7 @@ final class ModelMachine {
         return Arrays.equals(Arrays.copyOf(bytes, Math.min(bytes.length, prefix.length())), prefix.toByteArray());
     }
 
-    /** Whether these are the sessions that are open now: their names, the last sequence of each, and its result. */
+    /** Returns whether the given sessions equal the open sessions in ID, last sequence number and last result. */
     boolean isOpen(Map<Long, Sessions.Session> others) {
         return others.size() == sessions.size()
                 && others.entrySet().stream().allMatch(other -> {
@@ -202,12 +204,12 @@ final class ModelMachine {
                 });
     }
 
-    /** How often this value was given to this key. */
+    /** Returns how often the value was written to the key. */
     int writings(Bytes key, Bytes value) {
         return writings.getOrDefault(new Writing(key, value), 0);
     }
 
-    /** Whether a committed entry led to this answer to a command. */
+    /** Returns whether a committed entry produced this result for the command. */
     boolean answers(Command command, Result result) {
         if (command instanceof Command.InSession call) {
             return results.getOrDefault(new Call(call.session(), call.sequence()), List.of())
@@ -234,7 +236,7 @@ final class ModelMachine {
         try {
             return KvCodec.decodeCommand(entry.data());
         } catch (CodecException e) {
-            throw new IllegalStateException("committed entry " + entry.id() + " is no command", e);
+            throw new IllegalStateException("committed entry " + entry.id() + " is not a valid command", e);
         }
     }
 

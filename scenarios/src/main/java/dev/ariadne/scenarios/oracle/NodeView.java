@@ -4,21 +4,21 @@ import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.membership.Configuration;
 import org.jspecify.annotations.Nullable;
 
-/** What has been seen of one node. Each field is kept by one oracle, and read by the others. */
+/** The observed state of one node. One oracle maintains each field, and the others read it. */
 final class NodeView {
-    /** Of the running incarnation; null while it is down. Kept by {@link LogOracle}. */
+    /** The log of the running node, or null while it is down. Maintained by {@link LogOracle}. */
     @Nullable
     LogModel log;
 
-    /** Zero while it is down. Kept by {@link ElectionOracle}, like the next. */
+    /** Zero while the node is down. Maintained by {@link ElectionOracle}, as is {@link #role}. */
     long term;
 
     Role role = Role.FOLLOWER;
 
-    /** Kept by {@link CommitOracle}. */
+    /** Maintained by {@link CommitOracle}. */
     long commit;
 
-    /** As its core knows it. Kept by {@link MembershipOracle}. */
+    /** The configuration that the node's Raft core last reported. Maintained by {@link MembershipOracle}. */
     Configuration configuration = Configuration.EMPTY;
 
     boolean leads() {

@@ -35,23 +35,26 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements of figure 3 of the paper and those on which they rest, checked as things happen. This class tells each oracle what
- * concerns it, in an order in which what one keeps is there for the next; what is stated stands with each of them:
- * {@link ElectionOracle}, {@link LogOracle}, {@link CommitOracle}, {@link DurabilityOracle}, {@link MembershipOracle},
- * {@link ProgressOracle}, {@link ContactOracle}, {@link MachineOracle}, {@link ReadOracle}, {@link ConfirmationOracle},
- * {@link PatienceOracle}, {@link HandoverOracle}, {@link FollowerOracle}, {@link SuccessorOracle}, {@link SnapshotOracle}, {@link RestOracle}. One statement more stands here:
+ * Checks the safety properties in figure 3 of the Raft paper, and the invariants behind them, while a run executes.
+ *
+ * <p>This class dispatches each event to the oracles that need it. The order matters, because an oracle may read state
+ * that an earlier one has just updated. Each oracle documents its own invariants: {@link ElectionOracle}, {@link
+ * LogOracle}, {@link CommitOracle}, {@link DurabilityOracle}, {@link MembershipOracle}, {@link ProgressOracle}, {@link
+ * ContactOracle}, {@link MachineOracle}, {@link ReadOracle}, {@link ConfirmationOracle}, {@link PatienceOracle}, {@link
+ * HandoverOracle}, {@link FollowerOracle}, {@link SuccessorOracle}, {@link SnapshotOracle}, {@link RestOracle}. This
+ * class checks one more:
  *
  * <ul>
- *   <li>NoCrash: nobody stops without a fault of its disk as the reason (O-ASSERT)
+ *   <li>NoCrash: a node stops only because of a disk fault.
  * </ul>
  *
- * The first violation is kept; nothing is thrown, since most of this runs in the middle of the node's own code.
+ * <p>The first violation is recorded. Nothing is thrown, because most checks run inside the node's code.
  */
 public final class Oracles implements ClusterListener {
     private final Knobs knobs;
     private final IntPredicate mayStop;
-    private final GodView view;
-    private final Tally tally;
+    private final GlobalView view;
+    private final EventCounter counter;
     private final ElectionOracle elections;
     private final LogOracle logs;
     private final CommitOracle commits;
@@ -69,25 +72,23 @@ public final class Oracles implements ClusterListener {
     private final SuccessorOracle successors;
     private final RestOracle rest;
 
-    /** Up to where the state of each node was looked at, by number; -1 for one that has just come up. */
+    /** The applied index at which each node's state was last checked, or -1 if the node has just started. */
     private final List<Long> applied = new ArrayList<>();
 
-    /**
-     * @param mayStop whether a fault of a node's disk excuses that it stops now
-     */
+    /** @param mayStop whether a disk fault currently justifies that the given node stops */
     public Oracles(Knobs knobs, IntPredicate mayStop, Counts counts) {
-        this(knobs, mayStop, new GodView(counts), Configuration.EMPTY, null);
+        this(knobs, mayStop, new GlobalView(counts), Configuration.EMPTY, null);
     }
 
-    /** @param inherited what the cluster has of the one before; null if it is the first */
+    /** @param inherited the model inherited from the previous cluster, or null for the first cluster */
     private Oracles(
-            Knobs knobs, IntPredicate mayStop, GodView view, Configuration first, @Nullable ModelMachine inherited) {
+            Knobs knobs, IntPredicate mayStop, GlobalView view, Configuration first, @Nullable ModelMachine inherited) {
         this.knobs = knobs;
         this.mayStop = mayStop;
         this.view = view;
         int sessionsMax = (int) knobs.get(Knob.SESSIONS);
         ModelMachine model = inherited == null ? new ModelMachine(sessionsMax, view::met) : inherited;
-        tally = new Tally(view);
+        counter = new EventCounter(view);
         elections = new ElectionOracle(view);
         logs = new LogOracle(view);
         commits = new CommitOracle(view);
@@ -112,12 +113,12 @@ public final class Oracles implements ClusterListener {
         cluster.nodes().forEach(node -> applied.add(-1L));
     }
 
-    /** The first thing that went wrong; null while all is well. */
+    /** Returns the first violation, or null if there is none. */
     public @Nullable Violation violation() {
         return view.violation();
     }
 
-    /** How often the run came into each situation, zero included, by what reports call it. */
+    /** Returns how often each situation occurred, keyed by its name in reports. Includes zero counts. */
     public SortedMap<String, Long> situations() {
         SortedMap<String, Long> times = new TreeMap<>();
         for (Situation situation : Situation.values()) {
@@ -126,46 +127,52 @@ public final class Oracles implements ClusterListener {
         return times;
     }
 
-    /** For checks outside of this package, such as of the recorded history. */
+    /** Reports a violation found outside this package, for example in the recorded history. */
     public void report(String oracle, int node, String what) {
         view.report(oracle, node, what);
     }
 
-    /** Whether these nodes hold a quorum of every configuration that counts on any node, or may once more of its log is committed. */
+    /**
+     * Returns whether the nodes form a quorum of every configuration that is in effect on any node, or that could take
+     * effect when more of a node's log is committed.
+     */
     public boolean isCore(List<Integer> nodes) {
         return memberships.isCore(nodes);
     }
 
-    /** Who leads the highest term of all that are led, if anybody leads. */
+    /** Returns the leader with the highest term, if there is a leader. */
     public OptionalInt leader() {
         int leader = rest.leader();
         return leader == 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
-    /** The voters of every configuration that counts on any node, or may once more of its log is committed; halves on their own. */
+    /** Returns the voters of each configuration that {@link #isCore} considers. A joint one yields two groups. */
     public List<List<Integer>> voterGroups() {
         return memberships.voterGroups();
     }
 
-    /** What a node would give as a backup now; null if it is down, or has nothing yet. */
+    /** Returns a backup of the node, or null if the node is down or has applied nothing. */
     public @Nullable KvState backup(int node) throws IOException {
         return successors.backup(node);
     }
 
-    /** What a cluster has of this one that is restored from a backup. */
+    /** Returns the initial state of a cluster that is restored from the backup. */
     public Beginning with(KvState backup) {
         return successors.with(backup);
     }
 
-    /** What a cluster has of this one that begins with the best disk of a majority; null if there is no such majority. */
+    /**
+     * Returns the initial state of a cluster that starts from the most up-to-date disk of a majority, or null if no
+     * majority of disks is left.
+     */
     public @Nullable Beginning withBestDisk() throws IOException {
         return successors.withBestDisk(this::isCore);
     }
 
     /**
-     * The oracles for a cluster that takes the place of this one.
+     * Returns the oracles for the cluster that replaces this one.
      *
-     * @param first the entry after which its log begins, and its members
+     * @param first the entry after which the new log begins, and the initial members
      */
     public Oracles heir(Beginning beginning, Snapshot first) {
         view.counts().add(Count.CLUSTERS_REPLACED, 1);
@@ -175,17 +182,17 @@ public final class Oracles implements ClusterListener {
         return new Oracles(knobs, mayStop, view.heir(first.last()), first.configuration(), model);
     }
 
-    /** Begins new clusters with backups and with the disks that there are, on copies, and judges what they would have. */
+    /** Checks that a correct cluster could be restored from backups and from the current disks. Works on copies. */
     public void checkSuccessors() {
         successors.check(this::isCore);
     }
 
-    /** From now on little is asked, and nothing goes wrong. */
+    /** Starts the quiet phase, which has little load and no faults. */
     public void restBegins() {
         rest.begins();
     }
 
-    /** Whether the leader streams to all followers that are up, and owes them nothing. */
+    /** Returns whether every running follower is in the replicate state, fully caught up, with no message in flight. */
     public boolean isUpToDate() {
         return rest.isUpToDate();
     }
@@ -201,21 +208,21 @@ public final class Oracles implements ClusterListener {
         }
     }
 
-    /** Compares what clients saw with what was committed, once nothing is under way any more. */
+    /** Compares the clients' history with the committed entries. Call this when no operation is in flight. */
     public void ended(History history) {
         machines.ended(history);
     }
 
-    /** How far the cluster has come. */
+    /** Returns the highest index that any node has committed. */
     public long committed() {
-        return view.canon().last();
+        return view.committedLog().last();
     }
 
-    // ---- lives of nodes
+    // ---- node lifecycle
 
     @Override
     public void up(int node, KvServer server) {
-        tally.up();
+        counter.up();
         Status status = server.node().status();
         applied.set(node - 1, -1L);
         elections.up(node, status.hardState(), status.role());
@@ -230,7 +237,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void crashed(int node, Crash kind) {
-        tally.crashed();
+        counter.crashed();
         down(node);
         durability.crashed(node);
         snapshots.check(node);
@@ -238,7 +245,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void stopped(int node, String reason) {
-        tally.stopped();
+        counter.stopped();
         down(node);
         view.require(mayStop.test(node), "NoCrash", node, "%s", reason);
     }
@@ -250,53 +257,53 @@ public final class Oracles implements ClusterListener {
         view.report("NoCrash", node, cause + (stack.length == 0 ? "" : " at " + stack[0]));
     }
 
-    /** What a node knew it may forget; what it promised is on its disk. */
+    /** Discards the node's volatile state. Its votes and acknowledgements remain binding, because they are on disk. */
     private void down(int node) {
-        tally.down(applied.set(node - 1, -1L) < 0);
+        counter.down(applied.set(node - 1, -1L) < 0);
         logs.down(node);
         elections.down(node);
     }
 
     @Override
     public void wiping(int node) {
-        tally.wiping();
+        counter.wiping();
         view.oldDiskRefused(node);
         forget(node);
     }
 
-    /** What was promised on a disk that is gone binds nobody. */
+    /** Discards the votes and acknowledgements that were stored on a disk that is being replaced. */
     private void forget(int node) {
         durability.wiping(node);
         elections.wiping(node);
         followers.wiping(node);
     }
 
-    /** The others may still count on what was promised; what comes of that is judged like all else. */
+    /** Other nodes may still rely on the lost votes and acknowledgements. The usual checks cover any consequences. */
     @Override
     public void puttingBack(int node) {
-        tally.puttingBack();
+        counter.puttingBack();
         forget(node);
         view.oldDisk(node);
     }
 
     @Override
     public void takesPart(int node) {
-        view.oldDiskSpeaks(node);
+        view.oldDiskInUse(node);
     }
 
     @Override
     public void refused(int node) {
-        tally.refused();
+        counter.refused();
         down(node);
         view.oldDiskRefused(node);
     }
 
-    // ---- what cores report
+    // ---- events from the Raft core
 
-    /** The one place that tells events apart by what they mean to oracles. */
+    /** Dispatches an event from the Raft core to the oracles that need it. */
     @Override
     public void event(int node, RaftEvent event) {
-        tally.event(node, event);
+        counter.event(node, event);
         if (event instanceof RaftEvent.RoleChanged e) {
             elections.roleChanged(node, e);
             if (e.role() == Role.LEADER) {
@@ -341,7 +348,7 @@ public final class Oracles implements ClusterListener {
         } else if (event instanceof RaftEvent.HigherTermSeen e) {
             elections.higherTermSeen(node, e.message());
         }
-        // All others tell how something came about, not that it did.
+        // The remaining events only explain decisions, so no oracle needs them.
     }
 
     private void appended(int node, RaftEvent.Appended e) {
@@ -360,7 +367,7 @@ public final class Oracles implements ClusterListener {
         }
     }
 
-    // ---- what nodes promise
+    // ---- outgoing messages
 
     @Override
     public void sending(int node, Message message) {
@@ -387,7 +394,7 @@ public final class Oracles implements ClusterListener {
         durability.voting(node, term, candidate);
     }
 
-    // ---- what states nodes reach
+    // ---- inputs and state changes
 
     @Override
     public void receiving(int node, Message message) {

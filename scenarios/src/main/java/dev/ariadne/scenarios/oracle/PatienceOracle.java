@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who campaigns, and when.
+ * Checks that granting a vote resets the election timer.
  *
  * <ul>
- *   <li>Patience: whoever grants a vote gives that candidate an election timeout, by its own ticks, before it campaigns itself (§5.2),
- *       unless a leader asks it to
+ *   <li>Patience: a node that grants a vote waits for an election timeout, measured in its own ticks, before it
+ *       campaigns (§5.2), unless a leader sends it TimeoutNow.
  * </ul>
  */
 final class PatienceOracle {
-    private final GodView view;
+    private final GlobalView view;
     private final long tickNanos;
     private final long electionTicks;
 
-    /** When, by its own clock, the first tick after its last vote for another was due at each node. */
+    /** The local time of each node's first tick after it last voted for another node. */
     private final Map<Integer, Long> ticksFrom = new TreeMap<>();
 
-    PatienceOracle(GodView view, Knobs knobs) {
+    PatienceOracle(GlobalView view, Knobs knobs) {
         this.view = view;
         tickNanos = knobs.nanos(Knob.TICK_MILLIS);
         electionTicks = knobs.get(Knob.ELECTION_TICKS);
@@ -36,12 +36,12 @@ final class PatienceOracle {
         }
     }
 
-    /** A node has another reason to campaign, or knows nothing of its vote's time any more. */
+    /** Called when the node has another reason to campaign, or has lost its election timer in a restart. */
     void excused(int node) {
         ticksFrom.remove(node);
     }
 
-    /** Called within the tick that makes a node campaign. */
+    /** Called during the tick in which a node starts to campaign. */
     void campaigns(int node) {
         KvServer server = view.cluster().server(node);
         Long from = ticksFrom.remove(node);
@@ -51,7 +51,7 @@ final class PatienceOracle {
                     ticks >= electionTicks,
                     "Patience",
                     node,
-                    "campaigns %s ticks after it has voted for another, and not %s or more",
+                    "campaigns %s ticks after voting for another node, but must wait at least %s",
                     ticks,
                     electionTicks);
         }

@@ -11,35 +11,35 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a leader believes of its followers, looked at whenever it commits something or is told something out of date.
+ * Checks a leader's record of its followers' progress whenever it commits or receives a stale acknowledgement.
  *
  * <ul>
- *   <li>Match: what a leader takes for equal is durable on the follower, unless that follows a later leader by now; it never
- *       takes less for equal than before, and sends next what follows it; what was acknowledged in an earlier term, after which the
- *       follower may have replaced it, counts for nothing (O-MATCH)
+ *   <li>Match: the entry at a follower's match index is durable on that follower, unless the follower is already in a
+ *       later term. The match index never decreases, and the next index is above it. An acknowledgement from an earlier
+ *       term does not change the match index, because the follower may have replaced those entries since.
  * </ul>
  */
 final class ProgressOracle {
-    /** What one leadership has taken for equal so far. */
+    /** The match indexes last observed on a leader in one term. */
     private static final class Known {
         long term;
         final Map<NodeId, Long> match = new TreeMap<>();
     }
 
-    /** An acknowledgement of an earlier term that a leader is about to handle. */
+    /** An acknowledgement from an earlier term that a leader is about to handle. */
     private record Outdated(AppendEntriesResponse message, long term, long match) {}
 
-    private final GodView view;
+    private final GlobalView view;
     private final Map<Integer, Known> byLeader = new TreeMap<>();
 
-    /** By leader. */
+    /** Keyed by leader. */
     private final Map<Integer, Outdated> outdated = new TreeMap<>();
 
-    ProgressOracle(GodView view) {
+    ProgressOracle(GlobalView view) {
         this.view = view;
     }
 
-    /** Who comes back after it was removed is known nothing of. */
+    /** Discards the match indexes, because a member that is removed and added again starts from zero. */
     void configurationChanged(int node) {
         byLeader.remove(node);
     }
@@ -52,23 +52,23 @@ final class ProgressOracle {
     }
 
     void handled(int node) {
-        Outdated told = outdated.remove(node);
-        if (told == null || !view.node(node).leads() || view.node(node).term != told.term()) {
+        Outdated stale = outdated.remove(node);
+        if (stale == null || !view.node(node).leads() || view.node(node).term != stale.term()) {
             return;
         }
-        NodeId peer = told.message().from();
+        NodeId peer = stale.message().from();
         view.require(
-                match(node, peer) == told.match(),
+                match(node, peer) == stale.match(),
                 "Match",
                 node,
-                "of term %s, takes %s for equal on node %s after %s",
-                told.term(),
+                "leads term %s and sets the match index to %s for node %s after the stale response %s",
+                stale.term(),
                 match(node, peer),
                 peer,
-                told.message());
+                stale.message());
     }
 
-    /** What a leader takes for equal on a peer; negative if it does not know it. */
+    /** Returns the leader's match index for a peer, or a negative value if it does not track that peer. */
     private long match(int leader, NodeId peer) {
         KvServer server = view.cluster().server(leader);
         ProgressView progress =
@@ -101,7 +101,7 @@ final class ProgressOracle {
                 progress.match() >= before && progress.next() > progress.match(),
                 "Match",
                 leader,
-                "of node %s it knows %s, and knew %s to match before",
+                "its progress for node %s is %s, but the match index was already %s",
                 peer,
                 progress,
                 before);
@@ -110,7 +110,7 @@ final class ProgressOracle {
 
     private void checkMatch(int leader, LogModel log, long term, NodeId peer, ProgressView progress) {
         if (!log.holds(progress.match())) {
-            return; // so old that it is no longer in the log
+            return; // the entry has been compacted
         }
         EntryId id = log.get(progress.match()).id();
         Image image = view.image(peer, leader);
@@ -118,7 +118,7 @@ final class ProgressOracle {
                 image == null || image.hardState().term() > term || DurableImages.holds(image, id),
                 "Match",
                 leader,
-                "takes %s for durable on node %s, where the log ends at %s",
+                "treats %s as durable on node %s, whose durable log ends at %s",
                 id,
                 peer,
                 image == null ? 0 : image.last());

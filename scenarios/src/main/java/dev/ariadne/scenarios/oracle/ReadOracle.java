@@ -7,32 +7,32 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What reads show.
+ * Checks that reads are not stale.
  *
  * <ul>
- *   <li>FreshRead: whatever is committed anywhere when a read comes to a node is applied where it is served. This is stricter than
- *       linearizability asks, costs nothing, and holds for leases too (O-WM, O-LEASE)
+ *   <li>FreshRead: the node that serves a read has applied every entry that was committed on any node when the read
+ *       arrived. This is stricter than linearizability, is cheap to check, and also holds for lease reads.
  * </ul>
  */
 final class ReadOracle {
-    private final GodView view;
+    private final GlobalView view;
 
-    /** How much was committed when a read came. */
+    /** The highest committed index at the time when each read arrived. */
     private final Map<RequestId, Long> asked = new LinkedHashMap<>();
 
-    ReadOracle(GodView view) {
+    ReadOracle(GlobalView view) {
         this.view = view;
     }
 
     void asked(RequestId read) {
-        asked.put(read, view.canon().last());
+        asked.put(read, view.committedLog().last());
     }
 
     void served(int node, RequestId read, long applied) {
         view.counts().add(Count.READS_SERVED, 1);
         view.counts().add(Count.READS_BY_FOLLOWERS, view.node(node).leads() ? 0 : 1);
         view.met(Situation.READ_BY_FOLLOWER, !view.node(node).leads());
-        long committed = verifyNotNull(asked.remove(read), "%s was never asked", read);
+        long committed = verifyNotNull(asked.remove(read), "%s was never requested", read);
         view.require(
                 applied >= committed,
                 "FreshRead",

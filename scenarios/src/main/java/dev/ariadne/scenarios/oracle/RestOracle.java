@@ -11,15 +11,17 @@ import dev.ariadne.scenarios.cluster.Knobs;
 import java.util.List;
 
 /**
- * What a healthy cluster is like of which little is asked any more.
+ * Checks a healthy cluster in the quiet phase at the end of a run.
  *
  * <ul>
- *   <li>Resources: no update waits, no window holds anything, all followers that are up are up to date and streamed to, and snapshots are taken in time (O-RES, O-LIVE)
- *   <li>Stability: who leads goes on leading, in the same term (O-STAB); asked only where PreVote keeps others from disturbing
+ *   <li>Resources: no update is waiting, no flow control window has messages in flight, every running follower is
+ *       caught up and in the replicate state, and snapshots are taken on schedule.
+ *   <li>Stability: the leader and its term do not change. This is checked only with PreVote, which keeps other nodes
+ *       from disrupting the leader.
  * </ul>
  */
 final class RestOracle {
-    private final GodView view;
+    private final GlobalView view;
     private final boolean preVotes;
 
     private final Knobs knobs;
@@ -27,15 +29,15 @@ final class RestOracle {
     private long term;
     private int leader;
 
-    RestOracle(GodView view, Knobs knobs) {
+    RestOracle(GlobalView view, Knobs knobs) {
         this.view = view;
         preVotes = knobs.get(Knob.PRE_VOTE) == 1;
         this.knobs = knobs;
     }
 
     /**
-     * Nothing is under way any more, and soon a little will be. Who was removed, and cut off from what became of its log, is not asked: it
-     * may wait for entries of which it will never hear.
+     * Starts the quiet phase. No operation is in flight, and a light load follows. Removed members are not checked: a
+     * node that was cut off may wait indefinitely for the outcome of its entries.
      */
     void begins() {
         leader = leader();
@@ -44,7 +46,7 @@ final class RestOracle {
             int node = (int) member.value();
             KvServer server = view.cluster().server(node);
             int waiting = server == null ? 0 : server.inspect().waiting();
-            view.require(waiting == 0, "Resources", node, "%s updates still wait", waiting);
+            view.require(waiting == 0, "Resources", node, "%s updates are still waiting", waiting);
         }
     }
 
@@ -55,7 +57,7 @@ final class RestOracle {
                 same || !preVotes,
                 "Stability",
                 leader,
-                "led term %s, then node %s leads term %s, though nothing happened",
+                "led term %s, but node %s now leads term %s although no fault occurred",
                 term,
                 now,
                 now == 0 ? 0 : view.node(now).term);
@@ -71,13 +73,13 @@ final class RestOracle {
         }
     }
 
-    /** The members of which the present leader knows. */
+    /** Returns the members in the current leader's configuration. */
     private List<NodeId> members() {
         int now = leader();
         return now == 0 ? List.of() : view.node(now).configuration.members();
     }
 
-    /** Who leads the highest term; zero for nobody. */
+    /** Returns the leader with the highest term, or zero if there is no leader. */
     int leader() {
         int found = 0;
         for (int node : view.cluster().nodes()) {
@@ -97,14 +99,14 @@ final class RestOracle {
                             isUpToDate(status, peer, progress),
                             "Resources",
                             node,
-                            "its log ends at %s, and of node %s it knows %s",
+                            "its log ends at %s, but its progress for node %s is %s",
                             status.last(),
                             peer,
                             progress));
         }
     }
 
-    /** Whether the leader streams to all followers that are up, and owes them nothing. */
+    /** Returns whether every running follower is in the replicate state, fully caught up, with no message in flight. */
     boolean isUpToDate() {
         int now = leader();
         KvServer server = now == 0 ? null : view.cluster().server(now);
@@ -128,13 +130,13 @@ final class RestOracle {
         Image image = view.image(node);
         long entries =
                 status.last().index() - (image == null ? 0 : image.snapshot().index());
-        // it was time for a snapshot at the first of the last few entries at the latest
+        // A snapshot may have become due within the last few entries and not be durable yet.
         long entriesMax = knobs.snapshotEntries(node) + 4 * knobs.get(Knob.CLIENTS) + 16;
         view.require(
                 entries <= entriesMax,
                 "Resources",
                 node,
-                "%s entries follow its last snapshot, of at most %s",
+                "%s entries follow its last snapshot, but the limit is %s",
                 entries,
                 entriesMax);
     }

@@ -2,70 +2,70 @@ package dev.ariadne.scenarios.oracle;
 
 import java.util.Locale;
 
-/** What should be met now and then: a batch of runs that never comes there says little about it. */
+/** Coverage points that runs should reach occasionally. A batch that never reaches one has not tested it. */
 public enum Situation {
-    /** Two nodes lead at once, in different terms. */
+    /** Two nodes are leaders at the same time, in different terms. */
     TWO_LEADERS,
     /** Two nodes campaign in the same term. */
     SPLIT_VOTE,
-    /** Who asks for a vote lacks entries that the voter holds. */
+    /** A candidate's log is less up to date than the voter's. */
     VOTE_REFUSED_FOR_LOG,
-    /** Who asks for a vote is ignored by one who hears a leader. */
+    /** A node ignores a vote request because it is in contact with a leader. */
     VOTE_IGNORED,
-    /** A leader that hears of no quorum steps down. */
+    /** A leader steps down because it has not heard from a quorum. */
     LEADER_WITHOUT_QUORUM,
-    /** An election while two configurations count. */
+    /** A leader is elected in a joint configuration. */
     ELECTED_WHILE_JOINT,
     /** A leader commits entries of earlier terms along with its own (§5.4.2). */
     EARLIER_TERM_COMMITTED,
-    /** An entry is replaced that the logs of a majority hold: only what a leader commits in its own term is safe (figure 8). */
+    /** An uncommitted entry is overwritten although a majority holds it (figure 8 of the Raft paper). */
     REPLACED_ON_MAJORITY,
-    /** A leader commits what others hold for good before it does. */
+    /** A leader commits an entry that is durable on its followers but not yet on its own disk. */
     COMMITTED_WITHOUT_LEADER,
-    /** A node comes back without entries that its log had when it went down. */
+    /** A node restarts without some entries that its log had when it went down. */
     ENTRIES_LOST_IN_CRASH,
-    /** A node stops while it recovers. */
+    /** A node stops during recovery. */
     RECOVERY_CRASHED,
     /** More than half of the nodes are down. */
     MAJORITY_DOWN,
     ALL_DOWN,
     SNAPSHOT_INSTALLED,
-    /** A snapshot takes the place of a log that is not empty. */
+    /** A snapshot replaces a non-empty log. */
     SNAPSHOT_OVER_LOG,
     SNAPSHOT_WHILE_JOINT,
     SNAPSHOT_NOT_DELIVERED,
-    /** A leader may send no more before it has an answer. */
+    /** A leader's flow control window for a follower is full. */
     WINDOW_FULL,
     LEARNER_PROMOTED,
     VOTER_DEMOTED,
-    /** A leader applies a configuration in which it has no vote. */
+    /** A leader applies a configuration in which it is not a voter. */
     LEADER_REMOVED,
-    /** A change is refused because another is under way, or it cannot be. */
+    /** A membership change is rejected because another is in progress or because it is invalid. */
     CHANGE_REFUSED,
     MACHINE_REPLACED,
     HANDED_OVER,
-    /** A leader gives up a handover and takes proposals again. */
+    /** A leader abandons a leadership transfer and accepts proposals again. */
     HANDOVER_TIMED_OUT,
     SESSION_EXPIRED,
-    /** A second entry of a call is answered by what the first led to. */
+    /** A retried request gets the result that was stored for its first attempt. */
     RETRY_ANSWERED,
     RETRY_SUPERSEDED,
-    /** A write of unknown outcome took effect. */
+    /** An indeterminate write took effect. */
     UNKNOWN_TOOK_EFFECT,
     UNKNOWN_WITHOUT_EFFECT,
     READ_BY_FOLLOWER,
-    /** A condition on a revision holds. */
+    /** The revision condition of an update is satisfied. */
     REVISION_HELD,
     REVISION_DIFFERED,
-    /** A page of a range that has another after it. */
+    /** A range query returns a page that is not the last. */
     RANGE_IN_PAGES,
-    /** A watch is answered with changes. */
+    /** A watch returns changes. */
     WATCH_ANSWERED,
-    /** A watch asks for what is forgotten. */
+    /** A watch requests changes that the node no longer retains. */
     WATCH_TOO_LATE,
     SERVER_BUSY;
 
-    /** As reports show it. */
+    /** Returns the name used in reports. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

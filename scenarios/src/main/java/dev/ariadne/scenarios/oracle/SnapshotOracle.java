@@ -18,27 +18,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is in the snapshots that are on disks for good, looked at when a node crashes and at the end.
+ * Checks the durable snapshots when a node crashes and at the end of a run.
  *
  * <ul>
- *   <li>Snapshot: those that end at the same entry are the same, byte by byte, whoever made them; and what is in them is what the model
- *       held after that entry (O-BYTE)
+ *   <li>Snapshot: snapshots that end at the same entry are byte-for-byte identical on all nodes, and their contents
+ *       equal the model's state at that entry.
  * </ul>
  */
 final class SnapshotOracle {
     private record Contents(Snapshot meta, long hash) {}
 
-    private final GodView view;
+    private final GlobalView view;
     private final MachineOracle machines;
     private final int sessionsMax;
 
-    /** By the entry at which they end. */
+    /** Keyed by the snapshot's last entry. */
     private final Map<EntryId, Contents> known = new TreeMap<>();
 
-    /** The end of the snapshot that was looked at last, by node. */
+    /** The last entry of the most recently checked snapshot of each node. */
     private final Map<Integer, EntryId> seen = new TreeMap<>();
 
-    SnapshotOracle(GodView view, MachineOracle machines, int sessionsMax) {
+    SnapshotOracle(GlobalView view, MachineOracle machines, int sessionsMax) {
         this.view = view;
         this.machines = machines;
         this.sessionsMax = sessionsMax;
@@ -83,7 +83,7 @@ final class SnapshotOracle {
                 first == null || first.equals(contents),
                 "Snapshot",
                 node,
-                "the snapshot %s is %s, elsewhere %s",
+                "snapshot %s is %s, but another node has %s",
                 last,
                 contents,
                 String.valueOf(first));
@@ -100,7 +100,7 @@ final class SnapshotOracle {
                         && model.holds(state.map(), last.index()),
                 "Snapshot",
                 node,
-                "the snapshot %s does not hold what the entries up to there made",
+                "snapshot %s differs from the model's state at that entry",
                 last);
     }
 }

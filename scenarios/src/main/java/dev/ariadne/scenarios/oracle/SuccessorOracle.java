@@ -25,28 +25,28 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new cluster would begin with if this one were gone now. All is done on copies, by the code that restores real directories.
+ * Checks that the cluster could be restored if it were lost now. Runs the production restore code on copies.
  *
  * <ul>
- *   <li>Backup: a backup holds what the entries up to its revision made, and so does the disk that it is restored to
- *   <li>NewCluster: of every majority of disks, after a power failure, the one with the highest last entry holds all that was ever committed,
- *       and a new cluster that is begun with it has that
+ *   <li>Backup: a backup holds the state at its revision, and so does a disk that is restored from it.
+ *   <li>NewCluster: in any majority of disks after a power failure, the disk with the highest last entry holds all
+ *       committed entries. A new cluster that starts from that disk has all of them.
  * </ul>
  */
 final class SuccessorOracle {
     private static final long CLUSTER_ID = 1;
 
-    private final GodView view;
+    private final GlobalView view;
     private final MachineOracle machines;
     private final int sessionsMax;
 
-    SuccessorOracle(GodView view, MachineOracle machines, int sessionsMax) {
+    SuccessorOracle(GlobalView view, MachineOracle machines, int sessionsMax) {
         this.view = view;
         this.machines = machines;
         this.sessionsMax = sessionsMax;
     }
 
-    /** @param isCore whether nodes hold a majority wherever one counts */
+    /** @param isCore whether the given nodes form a quorum of every possible configuration */
     void check(Predicate<List<Integer>> isCore) {
         KvCluster cluster = view.cluster();
         try {
@@ -61,7 +61,7 @@ final class SuccessorOracle {
                 checkNewCluster(majority);
             }
         } catch (IOException | IllegalStateException e) {
-            view.report("NewCluster", 0, "nothing can be begun with what there is: " + e.getMessage());
+            view.report("NewCluster", 0, "cannot restore a cluster from the current state: " + e.getMessage());
         }
     }
 
@@ -72,7 +72,7 @@ final class SuccessorOracle {
                         && machines.model().holds(state.map(), state.applied()),
                 "Backup",
                 node,
-                "the backup up to entry %s does not hold what the entries up to there made",
+                "the backup up to entry %s differs from the model's state at that entry",
                 state.applied());
         checkRestored("Backup", node, state);
     }
@@ -85,7 +85,7 @@ final class SuccessorOracle {
         }
     }
 
-    /** As few nodes as still are a majority wherever one counts; none if there is no majority of disks. */
+    /** Returns a minimal set of nodes that satisfies {@code isCore}, or an empty list if too many disks are lost. */
     private List<Integer> majority(Predicate<List<Integer>> isCore) {
         List<Integer> left = new ArrayList<>(view.cluster().nodes().stream()
                 .filter(node -> !view.cluster().isLost(node))
@@ -102,33 +102,36 @@ final class SuccessorOracle {
         return left;
     }
 
-    /** What a node would give as a backup now; null if it is down, or has nothing yet. */
+    /** Returns a backup of the node, or null if the node is down or has applied nothing. */
     @Nullable
     KvState backup(int node) throws IOException {
         KvServer server = view.cluster().server(node);
         return server == null || server.node().applied() == 0 ? null : read(server);
     }
 
-    /** What a cluster begins with that is restored from a backup. */
+    /** Returns the initial state of a cluster that is restored from the backup. */
     Beginning with(KvState backup) {
         ModelMachine now = machines.model();
-        EntryId last = view.canon().get(backup.applied()).id();
+        EntryId last = view.committedLog().get(backup.applied()).id();
         return new Beginning(last, backup, now.upTo(last.index()), now.changedSince(last.index()));
     }
 
-    /** What a cluster begins with that takes the best disk of a majority; null if there is no such majority, or nothing on it. */
+    /**
+     * Returns the initial state of a cluster that starts from the most up-to-date disk of a majority. Returns null if
+     * there is no such majority or the disk is empty.
+     */
     @Nullable
     Beginning withBestDisk(Predicate<List<Integer>> isCore) throws IOException {
         int best = best(majority(isCore));
         Image image = best == 0 ? null : view.image(best);
         if (image == null
                 || view.cluster().isDamaged()
-                || image.last().index() < view.canon().last()) {
+                || image.last().index() < view.committedLog().last()) {
             return null;
         }
         long last = image.last().index();
         KvState state = NewCluster.state(disk(best), image, last, sessionsMax);
-        ModelMachine model = machines.model().upTo(view.canon().last());
+        ModelMachine model = machines.model().upTo(view.committedLog().last());
         image.entries().stream()
                 .filter(entry -> entry.index() > model.applied())
                 .toList()
@@ -144,7 +147,7 @@ final class SuccessorOracle {
                 .durableAt(cluster.world().now()));
     }
 
-    /** Whose disk has the highest last entry; zero if nobody has one. */
+    /** Returns the node whose disk has the highest last entry, or zero if no disk has an entry. */
     private int best(List<Integer> nodes) {
         int best = 0;
         EntryId last = EntryId.ZERO;
@@ -161,7 +164,7 @@ final class SuccessorOracle {
     private void checkNewCluster(List<Integer> majority) throws IOException {
         int best = best(majority);
         Image newest = best == 0 ? null : view.image(best);
-        long committed = view.canon().last();
+        long committed = view.committedLog().last();
         if (newest == null || committed == 0) {
             return;
         }
@@ -169,7 +172,7 @@ final class SuccessorOracle {
                 newest.last().index() >= committed,
                 "NewCluster",
                 best,
-                "has the highest last entry among %s, %s, and %s are committed",
+                "has the most up-to-date log among %s, which ends at %s, but index %s is committed",
                 majority,
                 newest.last(),
                 committed);
@@ -185,13 +188,13 @@ final class SuccessorOracle {
                         && (!isKnown || state.digest() == machines.model().digest(known)),
                 "NewCluster",
                 best,
-                "a new cluster out of its disk would lack some of the %s committed entries",
+                "a new cluster started from its disk would lack some of the %s committed entries",
                 committed);
         checkRestored(
                 "NewCluster", best, NewCluster.state(disk, newest, newest.last().index(), sessionsMax));
     }
 
-    /** What is restored has to come back from the disk as it was. */
+    /** Restores the state to an empty disk, and checks that reading it back yields the same state. */
     private void checkRestored(String oracle, int node, KvState state) throws IOException {
         SimDisk empty = view.cluster().supervisor().process(node).disk().fork();
         empty.replace();
@@ -208,7 +211,7 @@ final class SuccessorOracle {
                 pieces(back).equals(pieces(state.movedTo(beginning.index()))),
                 oracle,
                 node,
-                "what was restored up to entry %s comes back otherwise",
+                "the state restored at entry %s differs when it is read back",
                 state.applied());
     }
 

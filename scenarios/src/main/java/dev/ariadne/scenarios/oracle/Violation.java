@@ -3,11 +3,11 @@ package dev.ariadne.scenarios.oracle;
 import java.util.Locale;
 
 /**
- * Something that must never happen, and did.
+ * A violated invariant.
  *
- * @param oracle which statement does not hold
- * @param at nanoseconds of the world
- * @param node at which it showed; zero if at none in particular
+ * @param oracle the name of the invariant
+ * @param at the simulated time in nanoseconds
+ * @param node the node on which the violation was detected, or zero if it concerns no single node
  */
 public record Violation(String oracle, long at, int node, String what) {
     @Override

@@ -1,4 +1,7 @@
-/** What must always hold, seen by a god who trusts disks and messages and no node's own word about them. */
+/**
+ * Oracles that check the invariants of Raft and of the store during a simulated run. They see all nodes at once, and
+ * inspect disks and messages directly instead of trusting a node's own view of them.
+ */
 @NullMarked
 package dev.ariadne.scenarios.oracle;
 

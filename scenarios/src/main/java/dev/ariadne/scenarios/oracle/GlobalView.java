@@ -16,32 +16,32 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What all oracles see of a run, and where they report what must not be. */
-final class GodView {
-    /** Parts of a configuration that are mostly empty and then say nothing; that there is no vote says much. */
+/** The view of a run that all oracles share. Also collects their violations. */
+final class GlobalView {
+    /** Matches empty configuration fields, which only clutter a message. A null vote is significant and is kept. */
     private static final Pattern EMPTY = Pattern.compile(", \\w+=(?:\\[]|false)(?=[,\\]])");
 
     private final Counts counts;
     private final EnumMap<Situation, Long> met;
     private final List<NodeView> nodes = new ArrayList<>();
-    private final Canon canon;
+    private final CommittedLog committedLog;
     private @Nullable KvCluster cluster;
     private @Nullable DurableImages durable;
     private @Nullable Violation violation;
 
-    GodView(Counts counts) {
+    GlobalView(Counts counts) {
         this(counts, new EnumMap<>(Situation.class), EntryId.ZERO);
     }
 
-    private GodView(Counts counts, EnumMap<Situation, Long> met, EntryId beginning) {
+    private GlobalView(Counts counts, EnumMap<Situation, Long> met, EntryId beginning) {
         this.counts = counts;
         this.met = met;
-        canon = new Canon(beginning);
+        committedLog = new CommittedLog(beginning);
     }
 
-    /** For the cluster that takes the place of this one, with a log that begins after an entry. */
-    GodView heir(EntryId beginning) {
-        return new GodView(counts, met, beginning);
+    /** Returns the view for a replacement cluster whose log begins after the given entry. */
+    GlobalView heir(EntryId beginning) {
+        return new GlobalView(counts, met, beginning);
     }
 
     void watch(KvCluster watched) {
@@ -54,19 +54,19 @@ final class GodView {
         return counts;
     }
 
-    /** Takes note of a situation. */
+    /** Counts one occurrence of a situation. */
     void met(Situation situation) {
         met.merge(situation, 1L, Long::sum);
     }
 
-    /** Takes note of a situation if it is one. */
+    /** Counts one occurrence of a situation if {@code holds} is true. */
     void met(Situation situation, boolean holds) {
         if (holds) {
             met(situation);
         }
     }
 
-    /** How often the run came into a situation. */
+    /** Returns how often the situation occurred. */
     long times(Situation situation) {
         return met.getOrDefault(situation, 0L);
     }
@@ -90,17 +90,20 @@ final class GodView {
         return nodes.stream().filter(NodeView::leads).count();
     }
 
-    Canon canon() {
-        return canon;
+    CommittedLog committedLog() {
+        return committedLog;
     }
 
-    /** What the disk of a node would hold after the worst power failure now; null, and reported, if it cannot be recovered. */
+    /**
+     * Returns the state that the node would recover after a worst-case power failure now. If the disk is unrecoverable,
+     * reports a violation and returns null.
+     */
     @Nullable
     Image image(int node) {
         return image(node, cluster().incarnation(node));
     }
 
-    /** What is on the disk of a node is about to go back in time. */
+    /** Called before an older copy replaces the node's disk. */
     void oldDisk(int node) {
         try {
             if (durable != null) {
@@ -111,9 +114,9 @@ final class GodView {
         }
     }
 
-    void oldDiskSpeaks(int node) {
+    void oldDiskInUse(int node) {
         if (durable != null) {
-            durable.oldDiskSpeaks(node);
+            durable.oldDiskInUse(node);
         }
     }
 
@@ -123,7 +126,7 @@ final class GodView {
         }
     }
 
-    /** The same of one of the disks that a node has had; also null if nobody ever looked at that disk. */
+    /** Like {@link #image(int)}, for a given incarnation. Also returns null if that disk was never inspected. */
     @Nullable
     Image image(int node, long incarnation) {
         if (durable == null) {
@@ -137,7 +140,7 @@ final class GodView {
         }
     }
 
-    /** As {@link #image(int)}, by recovering the disk from its first byte on, and once more after that. */
+    /** Like {@link #image(int)}, but runs a full recovery, and checks that a second power failure changes nothing. */
     @Nullable
     Image recover(int node) {
         if (durable == null) {
@@ -150,7 +153,7 @@ final class GodView {
                     once.equals(twice),
                     "Recovery",
                     node,
-                    "recovers %s up to %s, and after another power failure %s up to %s",
+                    "recovers %s up to %s, but after a second power failure recovers %s up to %s",
                     once.hardState(),
                     once.last(),
                     twice.hardState(),
@@ -166,7 +169,7 @@ final class GodView {
         report("Recovery", node, "after a power failure now, recovery would say: " + e.getMessage());
     }
 
-    /** What is durable of a member, on the disk that a leader means by its name. */
+    /** Returns the durable state of the member's incarnation that is listed in the leader's address book. */
     @Nullable
     Image image(NodeId member, int leader) {
         KvServer server = cluster().server(leader);
@@ -175,7 +178,7 @@ final class GodView {
         return image(node, meant == null ? cluster().incarnation(node) : meant.incarnation());
     }
 
-    /** The first thing that went wrong; null while all is well. */
+    /** Returns the first violation, or null if there is none. */
     @Nullable
     Violation violation() {
         return violation;
@@ -185,7 +188,7 @@ final class GodView {
         return violation != null;
     }
 
-    /** Keeps the first violation; nothing is thrown, since most oracles run in the middle of the node's own code. */
+    /** Records the violation if it is the first. Does not throw, because most oracles run inside the node's code. */
     void report(String oracle, int node, String what) {
         if (violation == null) {
             String said = EMPTY.matcher(what).replaceAll("");

@@ -7,17 +7,20 @@ import dev.ariadne.scenarios.oracle.LogModel.Link;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was committed at each index since the cluster began: what the first said who knew of it, which all others must agree with. */
-final class Canon {
-    /** @param committedIn the term of the node that was the first to know it committed */
+/**
+ * The entries committed since the cluster started. The first node to commit an index determines the entry, and all
+ * other nodes must agree with it.
+ */
+final class CommittedLog {
+    /** @param committedIn the term of the node that first committed the entry */
     private record Committed(Link link, long committedIn) {}
 
-    /** After which the first entry comes. */
+    /** The link that precedes the first entry. */
     private final Link base;
 
     private final List<Committed> entries = new ArrayList<>();
 
-    Canon(EntryId beginning) {
+    CommittedLog(EntryId beginning) {
         base = beginning.equals(EntryId.ZERO) ? Link.ZERO : new Link(beginning, 0, null);
     }
 
@@ -25,7 +28,7 @@ final class Canon {
         return base;
     }
 
-    /** The index of the last one. */
+    /** Returns the highest committed index. */
     long last() {
         return base.id().index() + entries.size();
     }
@@ -36,11 +39,11 @@ final class Canon {
     }
 
     void add(Link link, long committedIn) {
-        verify(link.id().index() == last() + 1, "%s does not follow %s, committed last", link, last());
+        verify(link.id().index() == last() + 1, "%s does not follow the last committed index %s", link, last());
         entries.add(new Committed(link, committedIn));
     }
 
-    /** Up to where it was committed in terms before this one. */
+    /** Returns the highest index that was committed in a term before the given one. */
     long committedBefore(long term) {
         int last = entries.size();
         while (last > 0 && entries.get(last - 1).committedIn() >= term) {

@@ -5,11 +5,11 @@ import dev.ariadne.raft.core.Role;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.sim.world.World;
 
-/** Counts what happens, and tells it to whoever reads along. */
-final class Tally {
-    private final GodView view;
+/** Counts node events and situations, and writes the events to the trace if tracing is enabled. */
+final class EventCounter {
+    private final GlobalView view;
 
-    Tally(GodView view) {
+    EventCounter(GlobalView view) {
         this.view = view;
     }
 
@@ -25,7 +25,7 @@ final class Tally {
         count(Count.FAIL_STOPS);
     }
 
-    /** @param recovering whether it had not yet come up */
+    /** @param recovering whether the node went down before it finished starting */
     void down(boolean recovering) {
         view.met(Situation.RECOVERY_CRASHED, recovering);
         KvCluster cluster = view.cluster();
@@ -51,7 +51,7 @@ final class Tally {
     }
 
     void event(int node, RaftEvent event) {
-        tell(node, event);
+        trace(node, event);
         if (event instanceof RaftEvent.RoleChanged e) {
             view.counts().add(Count.TERMS_WITH_LEADER, e.role() == Role.LEADER ? 1 : 0);
         } else if (event instanceof RaftEvent.Committed e) {
@@ -90,8 +90,8 @@ final class Tally {
         view.counts().add(what, 1);
     }
 
-    /** Changes of role have a name of their own, since they are the backbone of every story. */
-    private void tell(int node, RaftEvent event) {
+    /** Writes an event to the trace. Role changes get their own record kind, because reports are built around them. */
+    private void trace(int node, RaftEvent event) {
         World world = view.cluster().world();
         if (!world.trace().isTold()) {
             return;
