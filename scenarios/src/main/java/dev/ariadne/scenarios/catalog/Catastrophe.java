@@ -8,7 +8,7 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nothing goes wrong for long enough that everything is in its stride; then everything does, at once and for a short time. */
+/** Generates a fault-free period in which the cluster reaches a steady state, followed by a short burst of faults. */
 final class Catastrophe {
     private static final long INTERVAL_MIN_NANOS = 20_000_000;
     private static final long INTERVAL_MAX_NANOS = 500_000_000;
@@ -16,7 +16,7 @@ final class Catastrophe {
 
     private Catastrophe() {}
 
-    /** @param mild limits, of which the kinds and the end are kept */
+    /** @param mild the limits that supply the fault kinds and the end time; their intervals are ignored */
     static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits mild) {
         Draws draws = Draws.of(seed, "catastrophe");
         long begin = mild.untilNanos() / 2 + draws.nextLong(mild.untilNanos() / 4);

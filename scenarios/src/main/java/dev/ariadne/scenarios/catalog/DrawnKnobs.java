@@ -4,7 +4,7 @@ import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.sim.world.Draws;
 
-/** Settings drawn from a seed, small enough that segments roll, snapshots are taken and windows fill within seconds. */
+/** Generates settings from a seed. Limits are small, so segments roll, snapshots occur and windows fill in seconds. */
 final class DrawnKnobs {
     private DrawnKnobs() {}
 
@@ -15,10 +15,9 @@ final class DrawnKnobs {
         long spares = draws.nextBoolean() ? draws.nextInt(4) : 0;
         int guards = draws.nextInt(4);
         boolean checksQuorum = (guards & 1) == 1;
-        // who was removed and does not know would depose leaders for ever if nothing kept it from that (§6), and
-        // CheckQuorum keeps it
-        // only from those who have a leader: without one its terms outrun those of candidates, whom, as in etcd, nobody
-        // tells
+        // Membership changes need PreVote. A node that does not know of its removal would otherwise depose leaders
+        // indefinitely (§6). CheckQuorum protects only nodes that have a leader. Without a leader, the removed node's
+        // term outruns the terms of the candidates, which, as in etcd, are not informed of the higher term.
         boolean preVotes = (guards & 2) == 2 || spares > 0;
         boolean lease = checksQuorum && draws.nextBoolean();
         Knobs knobs = Knobs.USUAL
@@ -43,19 +42,21 @@ final class DrawnKnobs {
                 .with(Knob.SEGMENT_BYTES, 256L << draws.nextInt(8))
                 .with(Knob.SESSIONS, draws.nextBoolean() ? draws.nextLong(1, 8) : 64)
                 .with(Knob.WAITING, 1L << draws.nextInt(7))
-                // up to the size of a sector, so that a torn frame may have lost its end alone
+                // up to one sector, so that a torn write may lose only the end of a frame
                 .with(Knob.VALUE_BYTES, draws.nextBoolean() ? 0 : 1L << draws.nextInt(10))
                 .with(Knob.ATTEMPT_MILLIS, 50L << draws.nextInt(4));
         return limited(knobs, draws).with(Knob.SNAPSHOT_SPREAD, spread(seed));
     }
 
-    /** Mostly all nodes take snapshots alike; where not, some have compacted what others still send. */
+    /**
+     * Usually all nodes take snapshots at the same interval. Otherwise, some compact entries that others still send.
+     */
     private static long spread(long seed) {
         Draws draws = Draws.of(seed, "knobs.spread");
         return draws.nextInt(4) == 0 ? 1 + draws.nextInt(3) : 0;
     }
 
-    /** Mostly all reads are served under a lease; where not, some. */
+    /** Usually all reads use the lease. Otherwise, only the reads that request it do. */
     private static long leases(long seed) {
         return Draws.of(seed, "knobs.leases").nextInt(4) == 0 ? 2 : 1;
     }
@@ -68,7 +69,7 @@ final class DrawnKnobs {
                 .with(Knob.BUGGIFY, draws.nextInt(2));
     }
 
-    /** Machines that may join, and reads on any node. */
+    /** Returns settings with spare nodes that may join, and with reads on any node. */
     static Knobs withSpares(long seed) {
         Draws draws = Draws.of(seed, "knobs.spares");
         Knobs knobs = draw(seed).with(Knob.SPARES, draws.nextLong(2, 5)).with(Knob.READ_ANYWHERE, 1);
@@ -76,7 +77,7 @@ final class DrawnKnobs {
         return guarded ? knobs : knobs.with(Knob.PRE_VOTE, 1);
     }
 
-    /** Mostly small clusters, in which a single vote decides, and machines for them to grow. */
+    /** Returns settings for small clusters, in which a single vote often decides, with spare nodes to add. */
     static Knobs ofOperators(long seed) {
         Draws draws = Draws.of(seed, "knobs.operators");
         return Knobs.USUAL
@@ -85,7 +86,7 @@ final class DrawnKnobs {
                 .with(Knob.READ_ANYWHERE, draws.nextInt(2));
     }
 
-    /** So impatient that what is late by an election timeout is nothing special. */
+    /** Returns timeouts so short that delays often exceed an election timeout. */
     static Knobs ofShortReigns(long seed) {
         Draws draws = Draws.of(seed, "knobs.reigns");
         return Knobs.USUAL
@@ -97,7 +98,7 @@ final class DrawnKnobs {
                 .with(Knob.CHECK_QUORUM, draws.nextInt(2));
     }
 
-    /** Five nodes that campaign without asking first, and messages with room for one entry or a few. */
+    /** Returns settings for five nodes without PreVote, and messages that hold only one or a few entries. */
     static Knobs ofRewrites(long seed) {
         Draws draws = Draws.of(seed, "knobs.rewrites");
         return Knobs.USUAL
@@ -109,7 +110,7 @@ final class DrawnKnobs {
                 .with(Knob.LATE_TICKETS, draws.nextInt(2));
     }
 
-    /** More clients than the cluster has room for. */
+    /** Returns settings with more clients than the cluster has capacity for. */
     static Knobs overloaded(long seed) {
         Draws draws = Draws.of(seed, "knobs.overload");
         return draw(seed)

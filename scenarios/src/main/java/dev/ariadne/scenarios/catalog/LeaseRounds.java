@@ -15,13 +15,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a lease has to stand. The leader has the slowest clock, the others have the fastest, and clients still reach it when it is cut
- * off from them. Whose clock is slow seldom wins an election, so it is made leader again and again, and then one of four things happens:
- * it is cut off; it is paused too, and finds answers from before that when it goes on; it hands over, and is cut off before it hears of
- * its successor; or another, who has not heard it for long and may not campaign, gets the chance when those who do hear it are restarted.
+ * Generates faults that stress leader leases. The leader has the slowest clock and all other nodes have the fastest.
+ * Clients can still reach the leader when it is partitioned from the other nodes.
+ *
+ * <p>A node with a slow clock rarely wins an election, so each round transfers leadership to it. Then one of four
+ * things happens:
+ *
+ * <ul>
+ *   <li>The leader is partitioned.
+ *   <li>The leader is partitioned and paused, and finds old responses waiting when it resumes.
+ *   <li>The leader transfers leadership, and is partitioned before it hears from its successor.
+ *   <li>One follower loses contact with the leader but cannot win votes. It gets its chance when the other followers
+ *       restart.
+ * </ul>
  */
 final class LeaseRounds {
-    /** How much too fast or too slow, in millionths. */
+    /** The drift of the fast and slow clocks, in parts per million. */
     private static final long DRIFT_PPM = 200_000;
 
     private static final long ROUND_NANOS = 1_500_000_000L;
@@ -30,15 +39,15 @@ final class LeaseRounds {
 
     private static final long DELAY_NANOS = 25_000_000L;
 
-    /** Within which a leader that is asked to hand over does so: the operator may have to find it first. */
+    /** The time within which a requested transfer starts. The operator may have to find the leader first. */
     private static final long HANDING_OVER_NANOS = 25_000_000L;
 
-    /** Share of messages that arrive again, and how much later at most. */
+    /** The fraction of messages that are duplicated. {@link #REPEATED_NANOS} is the maximum delay of a duplicate. */
     private static final double REPEATED = 0.2;
 
     private static final long REPEATED_NANOS = 3_000_000_000L;
 
-    /** How long nobody asks again who was refused votes. */
+    /** The time that a node waits before it campaigns again after its vote requests were rejected. */
     private static final long CAMPAIGNING_NANOS = 700_000_000L;
 
     private static final long RESTART_NANOS = 10_000_000L;
@@ -72,7 +81,7 @@ final class LeaseRounds {
         return transfers;
     }
 
-    /** Whether nobody writes then: the log of who does not hear the leader is to stay up to date. */
+    /** Returns whether writes are suspended at this time, so that the disconnected follower's log stays up to date. */
     boolean isQuiet(long at) {
         return quiet.contains(at);
     }
@@ -82,7 +91,7 @@ final class LeaseRounds {
         others.forEach(node -> add(0, new Fault.Drift(node, DRIFT_PPM, durationNanos)));
     }
 
-    /** What the slow one says may arrive again, and be believed when it leads no more. */
+    /** Sometimes duplicates the slow node's messages, so that they can be accepted after it has lost leadership. */
     private void repeat(long durationNanos) {
         if (draws.nextInt(3) == 0) {
             LinkQuality repeating = LinkQuality.GOOD.withDuplicates(REPEATED, REPEATED_NANOS);
@@ -109,7 +118,7 @@ final class LeaseRounds {
         add(at, new Fault.Partition(List.of(List.of(slow), others), CUT_OFF_NANOS));
     }
 
-    /** Answers are long enough under way to arrive at a leader that is paused already. */
+    /** Delays responses so that they arrive after the leader has been paused. */
     private void pause(long at) {
         add(
                 at,

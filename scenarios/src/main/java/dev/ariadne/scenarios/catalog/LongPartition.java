@@ -7,7 +7,10 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One partition from early on until the end: each direction between two nodes is cut with a chance that the seed draws. */
+/**
+ * Generates one partition that starts early and lasts until the end of the run. Each direction of each link is cut with
+ * a probability chosen by the seed.
+ */
 final class LongPartition {
     private LongPartition() {}
 

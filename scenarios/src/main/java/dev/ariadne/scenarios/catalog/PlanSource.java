@@ -6,23 +6,25 @@ import dev.ariadne.sim.nemesis.Plan;
 import java.util.Arrays;
 import java.util.List;
 
-/** What seeds can be run of: a {@link Scenario} of our own store, or another system. Its plans say which it is. */
+/**
+ * Generates plans from seeds, for a {@link Scenario} of our store or for another system. Each plan names its source.
+ */
 public interface PlanSource {
-    /** As people write it. */
+    /** Returns the name used on the command line and in plans. */
     String text();
 
-    /** The run that belongs to a seed. */
+    /** Returns the plan for a seed. */
     Plan plan(long seed);
 
-    /** Whether anything goes wrong in it. */
+    /** Returns whether the plans inject faults. */
     boolean hasFaults();
 
-    /** What its runs count. */
+    /** Returns the counters that the runs report. */
     default List<Count> counts() {
         return List.of(Count.values());
     }
 
-    /** What its runs should come into now and then. */
+    /** Returns the names of the situations that the runs should reach occasionally. */
     default List<String> situations() {
         return Arrays.stream(Situation.values()).map(Situation::text).toList();
     }

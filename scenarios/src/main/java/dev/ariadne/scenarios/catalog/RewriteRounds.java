@@ -11,21 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the end of a follower's log has to stand while its disk lags. Independent faults hardly ever line up for this, so each round gives
- * five nodes their parts, and one of two things happens: the follower is sent again a part of what it holds; or two leaders take turns at
- * overwriting it, as in figure 8 of the Raft paper.
+ * Generates faults that rewrite the tail of a follower's log while its disk lags. Independent random faults rarely
+ * produce this, so each round assigns roles to five nodes. Then either the leader resends entries that the follower
+ * already has, or two leaders take turns overwriting the follower's log, as in figure 8 of the Raft paper.
  */
 final class RewriteRounds {
     private final Draws draws;
 
-    /** The shortest election timeout, by which all else is measured. */
+    /** The minimum election timeout. All other durations are derived from it. */
     private final long election;
 
     private final List<TimedFault> faults = new ArrayList<>();
     private final List<TimedOperation> transfers = new ArrayList<>();
 
-    /** @param voters those who decide between the leader and its rival */
-    private record Parts(int leader, int rival, int follower, List<Integer> voters) {}
+    /** @param voters the nodes whose votes decide between the leader and its rival */
+    private record Roles(int leader, int rival, int follower, List<Integer> voters) {}
 
     private RewriteRounds(Draws draws, long election) {
         this.draws = draws;
@@ -50,13 +50,13 @@ final class RewriteRounds {
     }
 
     private void draw(long at, List<Integer> nodes) {
-        Parts parts = new Parts(take(nodes), take(nodes), take(nodes), nodes);
-        transfers.add(ChangeMix.transfer(at, parts.leader));
+        Roles roles = new Roles(take(nodes), take(nodes), take(nodes), nodes);
+        transfers.add(ChangeMix.transfer(at, roles.leader));
         long leads = at + 2 * election;
         if (draws.nextInt(3) == 0) {
-            repeat(leads, parts);
+            repeat(leads, roles);
         } else {
-            overwrite(leads, parts);
+            overwrite(leads, roles);
         }
     }
 
@@ -64,36 +64,39 @@ final class RewriteRounds {
         return nodes.remove(draws.nextInt(nodes.size()));
     }
 
-    /** The follower gets entries, and not the news that they are committed; then the leader begins again at the last acknowledged one. */
-    private void repeat(long at, Parts parts) {
+    /**
+     * The follower receives entries but not their commit index. The leader then resends from the last acknowledged
+     * entry.
+     */
+    private void repeat(long at, Roles roles) {
         long uncommitted = election / 4 + draws.nextLong(election);
         long deaf = election / 8 + draws.nextLong(election / 2);
-        add(at, new Fault.StallDisk(parts.follower, uncommitted + deaf + election));
-        parts.voters.forEach(voter -> add(at, new Fault.StallDisk(voter, uncommitted)));
-        add(at + uncommitted, new Fault.CutLink(parts.leader, parts.follower, deaf));
-        add(at + uncommitted + deaf, new Fault.Reset(parts.leader, parts.follower));
+        add(at, new Fault.StallDisk(roles.follower, uncommitted + deaf + election));
+        roles.voters.forEach(voter -> add(at, new Fault.StallDisk(voter, uncommitted)));
+        add(at + uncommitted, new Fault.CutLink(roles.leader, roles.follower, deaf));
+        add(at + uncommitted + deaf, new Fault.Reset(roles.leader, roles.follower));
     }
 
-    /** Entries of the leader reach the follower alone, then those of the rival do; and the leader is elected again. */
-    private void overwrite(long at, Parts parts) {
+    /** Only the follower receives the leader's entries and then the rival's. Then the first leader is elected again. */
+    private void overwrite(long at, Roles roles) {
         long asking = 2 * election + draws.nextLong(election);
         long away = asking + election / 2;
         long stalled = away + 2 * election + draws.nextLong(4 * election);
-        add(at, new Fault.StallDisk(parts.follower, stalled));
-        add(at + stalled, new Fault.SlowDisk(parts.follower, 4 << draws.nextInt(4), election));
-        add(at, new Fault.Partition(List.of(List.of(parts.leader), parts.voters), away));
-        add(at, new Fault.Partition(List.of(List.of(parts.leader), List.of(parts.rival)), stalled));
-        // Their votes arrive when they hear the rival no more.
-        List<Direction> votes = parts.voters.stream()
-                .map(voter -> new Direction(voter, parts.rival))
+        add(at, new Fault.StallDisk(roles.follower, stalled));
+        add(at + stalled, new Fault.SlowDisk(roles.follower, 4 << draws.nextInt(4), election));
+        add(at, new Fault.Partition(List.of(List.of(roles.leader), roles.voters), away));
+        add(at, new Fault.Partition(List.of(List.of(roles.leader), List.of(roles.rival)), stalled));
+        // Delay the votes for the rival until the voters can no longer receive its messages.
+        List<Direction> votes = roles.voters.stream()
+                .map(voter -> new Direction(voter, roles.rival))
                 .toList();
         add(at, new Fault.Clog(votes, asking));
-        add(at + away, new Fault.Crash(parts.leader, Crash.PROCESS_KILL, election / 10));
-        for (int voter : parts.voters) {
-            add(at + asking - 1, new Fault.CutLink(parts.rival, voter, stalled - asking));
-            add(at, new Fault.Drift(voter, -900_000, stalled)); // so that it does not campaign itself
+        add(at + away, new Fault.Crash(roles.leader, Crash.PROCESS_KILL, election / 10));
+        for (int voter : roles.voters) {
+            add(at + asking - 1, new Fault.CutLink(roles.rival, voter, stalled - asking));
+            add(at, new Fault.Drift(voter, -900_000, stalled)); // keeps the voter from campaigning
         }
-        add(at, new Fault.Drift(parts.follower, -900_000, stalled));
+        add(at, new Fault.Drift(roles.follower, -900_000, stalled));
     }
 
     private void add(long at, Fault fault) {

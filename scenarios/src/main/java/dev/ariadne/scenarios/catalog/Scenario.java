@@ -22,22 +22,22 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A named way to make a plan for our own store from a seed. */
+/** A named generator of plans for our key-value store. */
 public enum Scenario implements PlanSource {
-    CALM("nothing goes wrong; what fails here is broken outright"),
-    LOSSY("messages are lost, late, repeated and overtake each other", FaultKind.NETWORK),
-    PARTITIONS("the network splits, both ways and one way", FaultKind.PARTITION, FaultKind.CUT_LINK),
+    CALM("no faults; a failure here is a bug in normal operation"),
+    LOSSY("messages are lost, delayed, duplicated and reordered", FaultKind.NETWORK),
+    PARTITIONS("symmetric and one-way network partitions", FaultKind.PARTITION, FaultKind.CUT_LINK),
     CRASHES(
-            "processes die and machines lose power, at any instant and aimed into disk calls",
+            "processes are killed and machines lose power, at random times and during disk calls",
             FaultKind.CRASH,
             FaultKind.CRASH_IN_CALL),
     MEMBERS(
-            "machines join, learn, get and lose votes, are replaced and leave, and leaders hand over, while the network splits",
+            "nodes are added, promoted, demoted, replaced and removed, and leadership is transferred, during partitions",
             FaultKind.PARTITION,
             FaultKind.CUT_LINK,
             FaultKind.CRASH),
     LEASES(
-            "reads are served under a lease by leaders whose clock is a fifth too slow, who hand over and are cut off from the others",
+            "leaders with a 20% slow clock serve lease reads, transfer leadership and are partitioned",
             FaultKind.CUT_LINK),
     SLOW(
             "disks are slow and processes pause, so that followers need snapshots",
@@ -45,16 +45,16 @@ public enum Scenario implements PlanSource {
             FaultKind.PAUSE,
             FaultKind.NETWORK),
     OPERATORS(
-            "operators ask for whatever can be asked, backups and new clusters included, while members are down, gone for good or never come",
+            "arbitrary operator requests, including backups and restores, while members are down, lost or never started",
             FaultKind.PARTITION,
             FaultKind.CUT_LINK,
             FaultKind.CRASH,
             FaultKind.PAUSE,
             FaultKind.SLOW_DISK),
-    SWARM("each seed draws its own kinds of faults, cluster size and settings", all()),
-    CATASTROPHE("all is well for a while, then everything goes wrong at once", all()),
+    SWARM("each seed chooses its own kinds of faults, cluster size and settings", all()),
+    CATASTROPHE("a fault-free period, then a burst of all kinds of faults", all()),
     DISK_AND_CRASH(
-            "disks fail, fill up, stall, forget and lie, and machines crash while they write and recover",
+            "disks fail, fill up, stall, and lose or corrupt data; machines crash during writes and recovery",
             FaultKind.CRASH,
             FaultKind.CRASH_IN_CALL,
             FaultKind.CRASH_IN_RECOVERY,
@@ -70,7 +70,7 @@ public enum Scenario implements PlanSource {
             FaultKind.MISDIRECTION,
             FaultKind.WIPE),
     RECONFIGURATION(
-            "machines join and leave all the time, in any cluster, while it is split, crashes and loses its leaders",
+            "frequent membership changes with random settings, during partitions, crashes and leader failures",
             FaultKind.CRASH,
             FaultKind.POWER_LOSS,
             FaultKind.ROLLING_RESTART,
@@ -81,12 +81,12 @@ public enum Scenario implements PlanSource {
             FaultKind.CUT_LINK,
             FaultKind.NETWORK),
     LONG_PARTITION(
-            "some directions between nodes are cut nearly from the beginning to the end",
+            "some links are cut in one or both directions for nearly the whole run",
             FaultKind.CRASH,
             FaultKind.PAUSE,
             FaultKind.BAD_LINK),
     SHORT_REIGNS(
-            "messages and syncs take as long as elections, and no leader lasts",
+            "messages and syncs take as long as an election timeout, so leaders change often",
             FaultKind.BAD_LINK,
             FaultKind.CLOG,
             FaultKind.PARTITION,
@@ -95,29 +95,32 @@ public enum Scenario implements PlanSource {
             FaultKind.DISK_STALL,
             FaultKind.SLOW_DISK),
     OVERLOAD(
-            "more clients than there is room for, short queues, and disks, processors and links too slow for them",
+            "too many clients for short queues and slow disks, processors and links",
             FaultKind.SLOW_DISK,
             FaultKind.DISK_STALL,
             FaultKind.SLOW_CPU,
             FaultKind.BAD_LINK,
             FaultKind.CLOG,
             FaultKind.PAUSE),
-    UNRESTRICTED("damage to any disk, a majority included: nothing wrong may be said, but nothing need be", all()),
+    UNRESTRICTED("corruption may affect a majority of the disks, so only safety is checked", all()),
     REWRITES(
-            "leaders repeat and overwrite the end of a follower's log while its disk lags",
+            "leaders resend and overwrite the tail of a follower's log while its disk lags",
             FaultKind.RESET,
             FaultKind.CRASH);
 
-    /** What a disk does not get over by itself: who has met it may be out of the game for the rest of a run. */
+    /** Faults from which a disk does not recover. An affected node may be unavailable for the rest of the run. */
     private static final List<FaultKind> DAMAGE = List.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTION, FaultKind.WIPE);
 
-    /** In so many seeds there is one with damage, unless nothing else is asked for. */
+    /** One in this many seeds may corrupt disks. In {@link #UNRESTRICTED}, every seed may. */
     private static final int DAMAGED_ONE_IN = 3;
 
     private final String summary;
     private final ImmutableList<FaultKind> kinds;
 
-    /** All that there were when the seeds began to be counted by which bugs were found; another kind would make other runs of them. */
+    /**
+     * Returns the fault kinds that existed when the seed counts for the planted bugs were first measured. Adding a kind
+     * would change the run that each seed produces.
+     */
     private static FaultKind[] all() {
         return Stream.of(FaultKind.values())
                 .filter(kind -> kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
@@ -127,7 +130,7 @@ public enum Scenario implements PlanSource {
     Scenario(String summary, FaultKind... kinds) {
         this.summary = summary;
         this.kinds = Stream.of(kinds)
-                .filter(kind -> kind != FaultKind.WALL_CLOCK) // which nodes of the store do not look at
+                .filter(kind -> kind != FaultKind.WALL_CLOCK) // the store's nodes never read the wall clock
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -145,7 +148,7 @@ public enum Scenario implements PlanSource {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** @throws IllegalArgumentException if there is none of that name; says which there are */
+    /** @throws IllegalArgumentException if the name is unknown; the message lists the valid names */
     public static Scenario named(String name) {
         for (Scenario scenario : values()) {
             if (scenario.text().equals(name)) {
@@ -213,7 +216,7 @@ public enum Scenario implements PlanSource {
             case CALM, LOSSY, PARTITIONS, CRASHES -> Knobs.USUAL;
             case MEMBERS -> Knobs.USUAL.with(Knob.SPARES, 3).with(Knob.READ_ANYWHERE, 1);
             case OPERATORS -> DrawnKnobs.ofOperators(seed);
-            // two clocks, one a fifth too fast and one a fifth too slow: (19 - 7) / 0.8 ticks are at most 19 / 1.2
+            // The lease tolerates one clock 20% fast and one 20% slow, because (19 - 7) / 0.8 <= 19 / 1.2 ticks.
             case LEASES ->
                 Knobs.USUAL
                         .with(Knob.LEASE, 1)
@@ -230,9 +233,9 @@ public enum Scenario implements PlanSource {
         };
     }
 
-    /** From the swarm on, each seed leaves out some of the kinds. */
+    /** In {@link #SWARM} and all scenarios declared after it, each seed omits some of the fault kinds. */
     private FaultLimits limits(long seed, Knobs knobs) {
-        boolean lease = knobs.get(Knob.LEASE) > 0; // which nothing saves from clocks that stand still
+        boolean lease = knobs.get(Knob.LEASE) > 0; // no lease is safe if a clock stands still
         boolean spared = Draws.of(seed, "damage").nextInt(DAMAGED_ONE_IN) > 0 && this != UNRESTRICTED;
         return new FaultLimits(
                 kinds.stream()

@@ -15,18 +15,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The workload by which the speed of the simulator is measured. It is frozen: figures of two commits can be compared only as long as
+ * The workload for measuring the simulator's speed. Do not change it: results from two commits are comparable only if
  * both ran the same plans.
  *
- * <p>A cluster of the usual settings, of any size, for any time. Each seed draws faults as the swarm does: half of the ten kinds
- * listed here, each every 0.2 to 5 s, outages of up to 4 s, clocks off by up to a percent. Four clients invoke 1,000 operations a
- * minute on one to four hot keys: 40 % puts, 35 % gets, 20 % compare-and-sets, 5 % deletes. The standard is five nodes for a minute.
+ * <p>The cluster has the default settings, and any size and duration; the standard is five nodes for one minute. As in
+ * the swarm scenario, each seed enables about half of the ten fault kinds listed here. Each kind occurs every 0.2 to 5
+ * s, outages last up to 4 s, and clocks drift by up to 1%. Four clients invoke 1,000 operations per minute on one to
+ * four hot keys: 40% puts, 35% gets, 20% compare-and-sets and 5% deletes.
  */
 public final class StandardSwarm {
     public static final int NODES = 5;
     public static final int SECONDS = 60;
 
-    /** Not all that there are: kinds that are new would change the workload. */
+    /** A fixed list, because new fault kinds would change the workload. */
     private static final List<FaultKind> KINDS = List.of(
             FaultKind.CRASH,
             FaultKind.CRASH_IN_CALL,
@@ -42,12 +43,12 @@ public final class StandardSwarm {
     private static final int OPERATIONS_PER_MINUTE = 1_000;
     private static final int CLIENTS = 4;
 
-    /** Shorter than four clients at 1,000 operations a minute would make, so that there are always enough to choose from. */
+    /** Short enough that four clients always generate more than the 1,000 operations per minute that are needed. */
     private static final long MEAN_PAUSE_NANOS = 200_000_000L;
 
     private StandardSwarm() {}
 
-    /** The run of a seed. */
+    /** Returns the plan for a seed. */
     public static Plan plan(long seed, int nodes, int seconds) {
         Knobs knobs = Knobs.USUAL
                 .with(Knob.NODES, nodes)
@@ -61,7 +62,7 @@ public final class StandardSwarm {
         return new Plan("standard", seed, knobs.toText(), faults, operations(seed, seconds, duration));
     }
 
-    /** Evenly thinned out to the exact number. */
+    /** Generates surplus operations, and samples the exact number from them at even intervals. */
     private static List<TimedOperation> operations(long seed, int seconds, long duration) {
         int count = OPERATIONS_PER_MINUTE * seconds / 60;
         List<TimedOperation> drawn = OperationMix.draw(seed, CLIENTS, duration, MEAN_PAUSE_NANOS);

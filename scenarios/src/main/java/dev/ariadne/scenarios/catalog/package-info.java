@@ -1,4 +1,4 @@
-/** The named scenarios: how a seed becomes a plan. */
+/** The named scenarios, each of which turns a seed into a plan of settings, faults and operations. */
 @NullMarked
 package dev.ariadne.scenarios.catalog;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A simulated disk behind the port that the storage of a node is written against. */
+/** Adapts a simulated disk to the {@link Disk} interface that a node's storage uses. */
 public record BridgedDisk(SimDisk disk) implements Disk {
     @Override
     public DiskFile create(String name) throws IOException {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What is durable of a simulated disk, behind the port that the storage of a node reads by. Nothing can be written. */
+/** Exposes the durable contents of a simulated disk as a read-only {@link Disk}. */
 public record BridgedView(DurableView view) implements Disk {
     @Override
     public DiskFile open(String name) throws IOException {
@@ -66,7 +66,7 @@ public record BridgedView(DurableView view) implements Disk {
 
         @Override
         public void close() {
-            // nothing is held
+            // no resources to release
         }
     }
 }

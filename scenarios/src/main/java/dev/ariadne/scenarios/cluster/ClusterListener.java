@@ -7,47 +7,47 @@ import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.sim.disk.Crash;
 
-/** Sees what happens in a cluster, in the middle of the node's own code: it changes nothing and throws nothing. */
+/** Observes a cluster. Most methods run inside a node's code, so they must not modify the node or throw. */
 public interface ClusterListener {
-    /** A node has recovered and runs. */
+    /** Called when a node has recovered and is running. */
     void up(int node, KvServer server);
 
-    /** A core reports something, perhaps while its node still boots. */
+    /** Called for each event from a node's Raft core, possibly while the node is still starting. */
     void event(int node, RaftEvent event);
 
-    /** A message leaves a node for the network. */
+    /** Called when a node sends a message to another node. */
     void sending(int node, Message message);
 
-    /** A message from another node has arrived and is believed. */
+    /** Called when a message from another node has passed the identity checks and is about to be handled. */
     void receiving(int node, Message message);
 
-    /** A node has handled one input completely. */
+    /** Called when a node has finished handling one input. */
     void handled(int node, KvServer server);
 
-    /** A request has come to a node. */
+    /** Called when a client request arrives at a node. */
     void requested(int node, KvRequest request);
 
-    /** A node, which has applied so much, answers a request. */
+    /** Called when a node responds to a request. {@code applied} is the node's applied index. */
     void replying(int node, KvRequest request, KvReply reply, long applied);
 
-    /** The disk of a node, which is down, is about to be replaced by an empty one. */
+    /** Called before the disk of a stopped node is replaced by an empty one. */
     void wiping(int node);
 
-    /** The disk of a node, which is down, is about to be replaced by an old copy of it. */
+    /** Called before the disk of a stopped node is replaced by an older copy. */
     void puttingBack(int node);
 
-    /** A node takes part with such a copy: from now on it may say what is on it. */
+    /** Called when a node has started on an older disk copy, and may send messages based on its contents. */
     void takesPart(int node);
 
-    /** A node has found out that its disk is such a copy, said so, and ended. */
+    /** Called when a node has detected that its disk is an older copy, and has stopped with that error. */
     void refused(int node);
 
-    /** The nemesis has crashed a node. */
+    /** Called when the nemesis has crashed a node. */
     void crashed(int node, Crash kind);
 
-    /** A node has stopped of its own accord, or could not start, and said why. */
+    /** Called when a node has stopped itself, or failed to start, with an error message. */
     void stopped(int node, String reason);
 
-    /** Code of a node has thrown what it should have caught. */
+    /** Called when a node's code has thrown an uncaught exception. */
     void broke(int node, Throwable cause);
 }

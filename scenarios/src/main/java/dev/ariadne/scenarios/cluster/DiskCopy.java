@@ -9,12 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What somebody has kept of a node's disk: all that was durable at some moment, as in a snapshot of the whole machine. */
+/** A copy of the durable contents of a node's disk at one instant, like a snapshot of a virtual machine. */
 final class DiskCopy {
     private final long incarnation;
     private final Map<String, byte[]> files = new TreeMap<>();
 
-    /** @param incarnation of the disk, which the copy has as well */
+    /** @param incarnation the incarnation of the disk, which the copy shares */
     DiskCopy(SimDisk disk, long incarnation, long now) {
         this.incarnation = incarnation;
         DurableView view = disk.durableView(now);
@@ -33,7 +33,7 @@ final class DiskCopy {
         return incarnation;
     }
 
-    /** Puts the copy in the place of all that is on a disk, whose machine is down. */
+    /** Replaces all contents of the disk with this copy. The node must be down. */
     void replace(SimDisk disk) {
         disk.replace();
         try {

@@ -2,56 +2,56 @@ package dev.ariadne.scenarios.cluster;
 
 import java.util.Locale;
 
-/** A setting of a run; all are whole numbers, so that a plan can hold, show and edit them alike. */
+/** A setting of a run. All values are integers, so that plans can store, show and edit them uniformly. */
 public enum Knob {
-    /** Voters that the cluster begins with. */
+    /** The initial number of voters. */
     NODES(3, 1, 7),
-    /** Machines that may join. */
+    /** The number of additional nodes that may join. */
     SPARES(0, 0, 4),
     CLIENTS(4, 1, 64),
-    /** How long clients work and things go wrong. */
+    /** The duration of the phase in which clients run and faults are injected. */
     DURATION_MILLIS(8_000, 1, 3_600_000),
     TICK_MILLIS(20, 1, 10_000),
     ELECTION_TICKS(10, 2, 1_000),
     HEARTBEAT_TICKS(2, 1, 999),
-    /** 1 for yes, like the next. */
+    /** 1 enables PreVote. The other on/off settings also use 1 and 0. */
     PRE_VOTE(1, 0, 1),
     CHECK_QUORUM(1, 0, 1),
-    /** Which reads are served under a lease: 0 for none, 1 for all, 2 for those that ask for it. */
+    /** Selects the reads that use a lease: 0 for none, 1 for all, 2 for those that request it. */
     LEASE(0, 0, 2),
-    /** What the lease is shorter by, for clocks that differ. */
+    /** The safety margin that is subtracted from the lease to allow for clock drift. */
     LEASE_DRIFT_TICKS(1, 0, 999),
-    /** Whether followers pass on what is proposed to them. */
+    /** Whether followers forward proposals to the leader. */
     FORWARD_PROPOSALS(0, 0, 1),
-    /** Whether clients read on any node, or where the leader seems to be. */
+    /** Whether clients send reads to any node, instead of the presumed leader. */
     READ_ANYWHERE(0, 0, 1),
     MESSAGE_BYTES(4_096, 0, 1 << 26),
     INFLIGHT_MESSAGES(16, 1, 65_536),
     APPLY_BYTES(4_096, 1, 1 << 26),
-    /** At least {@link #MESSAGE_BYTES}. */
+    /** Values below {@link #MESSAGE_BYTES} are raised to that limit. */
     INFLIGHT_BYTES(1 << 26, 1, 1 << 26),
     UNCOMMITTED_BYTES(1 << 26, 1, 1 << 26),
     SNAPSHOT_ENTRIES(60, 1, 1 << 30),
-    /** How many times as many entries more each node waits for before it takes a snapshot than the node before it. */
+    /** Staggers snapshots: node n takes one every {@code SNAPSHOT_ENTRIES * (1 + (n - 1) * spread)} entries. */
     SNAPSHOT_SPREAD(0, 0, 100),
     CATCH_UP_ENTRIES(10, 0, 1 << 30),
     CHUNK_BYTES(512, 1, 1 << 26),
     SEGMENT_BYTES(4_096, 1, 1 << 30),
     SESSIONS(16, 1, 1 << 20),
     WAITING(64, 1, 1 << 20),
-    /** Shortest value that is written; what a plan says is padded. */
+    /** The minimum length of written values. Shorter values in a plan are padded. */
     VALUE_BYTES(0, 0, 1 << 16),
-    /** How long a client tries before it gives an operation up. */
+    /** The time after which a client abandons an operation, including retries. */
     OPERATION_MILLIS(3_000, 1, 3_600_000),
-    /** How long a client waits for one reply. */
+    /** The time that a client waits for a single reply. */
     ATTEMPT_MILLIS(400, 1, 3_600_000),
-    /** When a storage job is really run, in percent of the hand-off; must change nothing. */
+    /** The point at which a storage job really executes, in percent of its hand-off. Must not change the hash. */
     JOB_LAG_PERCENT(0, 0, 100),
-    /** Whether code under test does rare things on purpose, where it asks whether to. */
+    /** Whether buggify points in the code under test may trigger rare behaviour. */
     BUGGIFY(0, 0, 1),
-    /** Whether disks may be damaged without bound, and so nothing is demanded at the end. */
+    /** Whether disk corruption is unlimited. If so, only safety is checked, not liveness. */
     SAFETY_ONLY(0, 0, 1),
-    /** Whether the core hears at its next tick that entries are durable, and not at once. */
+    /** Whether the Raft core learns that entries are durable only at its next tick, instead of immediately. */
     LATE_TICKETS(0, 0, 1);
 
     final long usual;
@@ -64,7 +64,7 @@ public enum Knob {
         this.max = max;
     }
 
-    /** As plans write it: lower case with dashes. */
+    /** Returns the name used in plans: lower case with dashes. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The settings of a run. Immutable. */
+/** The immutable settings of a run. */
 public final class Knobs {
-    /** So few that who watches comes too late now and then. */
+    /** The number of changes retained for watches. It is small so that watchers sometimes fall too far behind. */
     private static final int CHANGES_MAX = 50;
 
     public static final Knobs USUAL = new Knobs(new EnumMap<>(Knob.class));
 
-    /** What differs from the usual. */
+    /** The values that override the defaults. */
     private final EnumMap<Knob, Long> values;
 
     private Knobs(EnumMap<Knob, Long> values) {
@@ -30,7 +30,7 @@ public final class Knobs {
         return values.getOrDefault(knob, knob.usual);
     }
 
-    /** These with one set otherwise. */
+    /** Returns a copy with one setting changed. */
     public Knobs with(Knob knob, long value) {
         checkArgument(
                 value >= knob.min && value <= knob.max,
@@ -44,7 +44,7 @@ public final class Knobs {
         return new Knobs(changed);
     }
 
-    /** As a plan holds them: all of them, since the usual ones may change. */
+    /** Returns all settings in plan format. Defaults are included, because they may change in later versions. */
     public SortedMap<String, String> toText() {
         SortedMap<String, String> text = new TreeMap<>();
         for (Knob knob : Knob.values()) {
@@ -53,7 +53,7 @@ public final class Knobs {
         return text;
     }
 
-    /** @throws IllegalArgumentException if there is no such knob, or a value is out of its range */
+    /** @throws IllegalArgumentException if a knob is unknown or a value is out of range */
     public static Knobs fromText(Map<String, String> text) {
         Map<String, Knob> byName = new TreeMap<>();
         for (Knob knob : Knob.values()) {
@@ -80,7 +80,7 @@ public final class Knobs {
         return get(millis) * 1_000_000;
     }
 
-    /** How many entries a node has applied since its last snapshot when it takes the next. */
+    /** Returns the number of entries that the node applies between two snapshots. */
     public long snapshotEntries(int node) {
         return get(Knob.SNAPSHOT_ENTRIES) * (1 + (node - 1) * get(Knob.SNAPSHOT_SPREAD));
     }

@@ -55,27 +55,27 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of production nodes in a simulated world, and machines that may join it. Both are the processes and endpoints 1 to n;
- * endpoints from {@link #CLIENTS_FROM} on are clients.
+ * A cluster of production nodes in a simulated world, including the spare nodes that may join it. Nodes use the process
+ * and endpoint numbers 1 to n, and clients use the endpoints from {@link #CLIENTS_FROM} upwards.
  *
- * <p>Between nodes the real transport has connections, at the beginning of which both sides say who they are. Here each datagram says
- * so, and is dropped where the real node would hang up.
+ * <p>The real transport exchanges node identities in a handshake when a connection opens. Here every datagram carries
+ * the identities, and is dropped in the cases where a real node would close the connection.
  */
 public final class KvCluster {
     public static final int CLIENTS_FROM = 1_000;
-    /** The word by which a fault of a plan means whoever leads. */
+    /** The fault target that refers to the current leader in a plan. */
     public static final String LEADER = "leader";
 
-    /** Of the first cluster; those that take its place count on. */
+    /** The ID of the first cluster. Each replacement cluster increments it. */
     private static final long CLUSTER_ID = 0xA71AD7EL;
 
-    /** The endpoint of the operator; at the next one nobody waits for answers. */
+    /** The operator's endpoint. The next endpoint sends operator requests whose responses are ignored. */
     public static final int OPERATOR = 60_000;
 
-    /** Of both incarnations and their checksum, in front of every message between nodes. */
-    private static final int INTRODUCTION_BYTES = 3 * Long.BYTES;
+    /** The size of the header on messages between nodes: both incarnations and their checksum. */
+    private static final int HEADER_BYTES = 3 * Long.BYTES;
 
-    /** What a node says of its disk that holds less than it has promised. */
+    /** Part of the error that a node reports when its disk lacks a vote or an entry that it acknowledged. */
     private static final String WENT_BACK = " went back in time";
 
     private final World world;
@@ -86,23 +86,23 @@ public final class KvCluster {
     private ClusterListener listener;
     private long clusterId = CLUSTER_ID;
 
-    /** The nodes that are up. */
+    /** The running nodes. */
     private final Map<Integer, KvServer> servers = new TreeMap<>();
 
-    /** The incarnation of each node's disk, from 1. */
+    /** The incarnation of each node's disk, starting at 1. */
     private final Map<Integer, Long> incarnations = new TreeMap<>();
 
     private final Set<Integer> lost = new TreeSet<>();
 
-    /** What was last kept of each node's disk. */
+    /** The latest copy of each node's disk. */
     private final Map<Integer, DiskCopy> copies = new TreeMap<>();
 
-    /** Who runs on a copy of its disk, and who is to do something about it if that is refused. */
+    /** The nodes that run on a disk copy, each with the action to run if the node rejects the copy. */
     private final Map<Integer, Runnable> onCopies = new TreeMap<>();
 
     /**
-     * Requests that have arrived, by client and attempt. Clients speak over connections, which never deliver twice, and the
-     * protocol relies on it; the simulated network knows only datagrams.
+     * The requests that have arrived, used to drop duplicates. The client protocol relies on connections, which never
+     * deliver a request twice, but the simulated datagram network may do so.
      */
     private final Set<RequestId> requestsSeen = new LinkedHashSet<>();
 
@@ -110,7 +110,7 @@ public final class KvCluster {
     private long strangers;
     private long sessionsExpired;
 
-    /** A cluster of formatted nodes, which are down. */
+    /** Creates a cluster whose nodes are formatted but not yet started. */
     public KvCluster(World world, Knobs knobs, ClusterListener listener) {
         this.world = world;
         this.knobs = knobs;
@@ -144,24 +144,24 @@ public final class KvCluster {
         return new Identity(clusterId, NodeId.of(node), incarnation(node));
     }
 
-    /** What the present cluster is called in its files and messages. */
+    /** Returns the ID that the current cluster uses in its files and messages. */
     public long clusterId() {
         return clusterId;
     }
 
-    /** Which disk of a node's this is, from 1. */
+    /** Returns the incarnation of the node's disk, starting at 1. */
     public long incarnation(int node) {
         Long incarnation = incarnations.get(node);
         checkArgument(incarnation != null, "there is no node %s", node);
         return incarnation;
     }
 
-    /** How to reach a node as it is now. */
+    /** Returns the node's address and current incarnation. */
     public Contact contact(int node) {
         return new Contact("node-" + node, incarnation(node));
     }
 
-    /** Replaces the machine of a node: what comes up has an empty disk, and waits to be added. */
+    /** Replaces a node with a new incarnation, which starts with an empty disk and waits to be added. */
     public void replace(int node) {
         lost.remove(node);
         onCopies.remove(node);
@@ -174,27 +174,27 @@ public final class KvCluster {
         supervisor.start(node);
     }
 
-    /** The machine that is, or was, to be this member is gone for good: what runs in its place is a stranger to the others. */
+    /** Permanently loses an existing or planned member. Its replacement is an incarnation that the cluster rejects. */
     public void lose(int node) {
         replace(node);
         lost.add(node);
     }
 
-    /** Keeps a copy of a node's disk as it is now. */
+    /** Saves a copy of the node's disk. */
     public void copyDisk(int node) {
         copies.put(node, new DiskCopy(supervisor.process(node).disk(), incarnation(node), world.now()));
     }
 
-    /** Whether there is a copy of the disk that a node has now. */
+    /** Returns whether there is a saved copy of the node's current disk incarnation. */
     public boolean hasCopy(int node) {
         DiskCopy copy = copies.get(node);
         return copy != null && copy.incarnation() == incarnation(node);
     }
 
     /**
-     * Puts the copy of a node's disk in its place, whatever the node has promised since.
+     * Restarts the node on the saved copy of its disk, which loses all later votes and acknowledged entries.
      *
-     * @param refused runs, soon after, if the node says that its disk went back in time, and ends
+     * @param refused runs shortly afterwards if the node detects the rollback and stops
      */
     public void putBack(int node, Runnable refused) {
         DiskCopy copy = copies.get(node);
@@ -207,12 +207,12 @@ public final class KvCluster {
     }
 
     /**
-     * All machines are gone, and others take their places: those of a new cluster.
+     * Destroys all nodes and starts a new cluster in their place.
      *
-     * @param last what its first entry comes after
-     * @param members how many it begins with
-     * @param state what these have on their disks
-     * @param heirs makes of the beginning of its log who listens from now on
+     * @param last the entry after which the new log begins
+     * @param members the initial number of members
+     * @param state the state to restore on the members' disks
+     * @param heirs creates the new cluster's listener from its initial snapshot
      */
     public void beginAnew(EntryId last, int members, KvState state, Function<Snapshot, ClusterListener> heirs) {
         nodes().forEach(node -> supervisor.crash(node, Crash.POWER_FAILURE));
@@ -249,7 +249,7 @@ public final class KvCluster {
         }
     }
 
-    /** Of what was on its way to or from a node nothing arrives. */
+    /** Drops all messages in flight to or from a node. */
     private void disconnect(int node) {
         for (int other = node + 1; other <= size; other++) {
             network.reset(node, other);
@@ -261,7 +261,10 @@ public final class KvCluster {
         network.reset(node, OPERATOR + 1);
     }
 
-    /** Whether a member's machine is gone for good, or never came, as far as is known to who has applied most, if anybody up knows. */
+    /**
+     * Returns whether a member was lost permanently or never started. Uses the address book of the running node with
+     * the highest applied index, if there is one.
+     */
     public boolean isLost(int node) {
         if (!lost.contains(node)) {
             return false;
@@ -274,20 +277,20 @@ public final class KvCluster {
         return known != null && known.incarnation() != incarnation(node);
     }
 
-    /** Tells a node, if it is up, that its leader is gone. */
+    /** Makes a running node forget its leader. */
     public void forgetLeader(int node) {
         if (supervisor.process(node).booted() instanceof Node up) {
             supervisor.execute(node, up::forgetLeader);
         }
     }
 
-    /** Whether the disk of any node has lost something that it held for good. */
+    /** Returns whether any node's disk has lost durable data. */
     public boolean isDamaged() {
         return supervisor.processes().stream()
                 .anyMatch(process -> !process.disk().damage().isEmpty());
     }
 
-    /** Whether a node runs, and is not paused. */
+    /** Returns whether the node is running and not paused. */
     public boolean isUp(int node) {
         return supervisor.process(node).state() == SimProcess.State.UP;
     }
@@ -299,19 +302,22 @@ public final class KvCluster {
     private Booted boot(Host host) throws IOException {
         Node node = new Node(host);
         servers.put(host.id(), node.server);
-        listener.up(host.id(), node.server); // first, so that oracles see what is left of a disk that is refused
+        listener.up(host.id(), node.server); // before the check below, so that the oracles also see a disk that is rejected
         requireKept(node.server.node());
         return node;
     }
 
-    /** As a real node does when it starts: whoever was promised more than the disk holds says so. Nobody may say it without a reason. */
+    /**
+     * Performs a real node's startup check: fails if a peer has recorded votes or acknowledgements that this node's
+     * disk lacks. The oracles report a failure of this check that no fault justifies.
+     */
     private void requireKept(RaftNode node) throws IOException {
         for (Map.Entry<Integer, KvServer> other : servers.entrySet()) {
             Promised promised = other.getValue().node().promisedBy(node.identity());
             if (!node.keeps(promised)) {
                 throw new IOException(
-                        "the disk of node " + node.id() + WENT_BACK + ": node " + other.getKey() + " was told of "
-                                + promised + ", and it holds " + node.status().last() + " in term " + node.term());
+                        "the disk of node " + node.id() + WENT_BACK + ": node " + other.getKey() + " has recorded "
+                                + promised + ", but the disk holds only " + node.status().last() + " in term " + node.term());
             }
         }
     }
@@ -336,7 +342,7 @@ public final class KvCluster {
         return IntStream.rangeClosed(1, size).boxed().toList();
     }
 
-    /** Of some nodes the one that has applied most, of those that are up; null if none is. */
+    /** Returns the running node with the highest applied index among the given ones, or null if all are down. */
     public @Nullable KvServer mostAdvanced(List<Integer> nodes) {
         return nodes.stream()
                 .map(servers::get)
@@ -345,32 +351,32 @@ public final class KvCluster {
                 .orElse(null);
     }
 
-    /** A node that is up; null while it is down. */
+    /** Returns the node's server, or null while the node is down. */
     public @Nullable KvServer server(int node) {
         return servers.get(node);
     }
 
-    /** Messages that arrived damaged and were dropped. */
+    /** Returns the number of messages that were dropped because they arrived corrupted. */
     public long damaged() {
         return damaged;
     }
 
-    /** Messages that were dropped because one of their ends had another disk than the other knew. */
+    /** Returns the number of messages dropped because the sender or receiver was not the expected incarnation. */
     public long strangers() {
         return strangers;
     }
 
-    /** Operations that were told that their session had been evicted. */
+    /** Returns the number of responses that reported an evicted session. */
     public long sessionsExpired() {
         return sessionsExpired;
     }
 
-    /** One incarnation of a node, in the shape the simulator wants. */
+    /** Adapts a node to the simulator's process interface, from one start until the next crash. */
     private final class Node implements Booted {
         private final Host host;
         private final KvServer server;
 
-        /** Room to write a message; empty between messages. */
+        /** A reusable buffer for encoding outgoing messages. */
         private final ByteWriter datagram = new ByteWriter();
 
         Node(Host host) throws IOException {
@@ -390,7 +396,10 @@ public final class KvCluster {
                     host::buggify);
         }
 
-        /** Tickets are late all the time or never: the first that is not would take the others along. */
+        /**
+         * Durability notifications (tickets) are delayed always or never, because one prompt ticket would also release
+         * all delayed ones.
+         */
         private boolean buggify(String point) {
             return point.equals("raft.hold-ticket") ? knobs.get(Knob.LATE_TICKETS) == 1 : host.buggify(point);
         }
@@ -429,7 +438,7 @@ public final class KvCluster {
             long theirs = in.natural("incarnation of the sender");
             long ours = in.natural("incarnation of the receiver");
             if (in.int64("checksum") != checksum(theirs, ours)) {
-                throw new CodecException("a datagram's introduction does not match its checksum");
+                throw new CodecException("a datagram's header does not match its checksum");
             }
             Identity sender = new Identity(clusterId, NodeId.of(from), theirs);
             boolean isForUs = ours == incarnation(host.id());
@@ -479,14 +488,14 @@ public final class KvCluster {
             host.after(Math.max(0, server.nextWake() - host.now()), () -> {
                 server.wake(host.now());
                 if (!copies.isEmpty()) {
-                    server.node().promise(); // which only matters for disks that go back to such a copy
+                    server.node().promise(); // only needed if a disk can be rolled back to a copy
                 }
                 handled();
                 sleep();
             });
         }
 
-        /** After every input, as every host does; a node that has failed ends its process. */
+        /** Flushes the server after each input, as the real host does. Halts the process if the node has failed. */
         private void handled() {
             server.flush();
             listener.handled(host.id(), server);
@@ -496,7 +505,7 @@ public final class KvCluster {
             }
         }
 
-        /** Workers are actors, whose answers are inputs like any other. */
+        /** Runs workers as actors, whose responses the node handles like any other input. */
         private final class HostWorkers implements Workers {
             @Override
             public <J, A> Consumer<J> start(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer) {
@@ -508,7 +517,7 @@ public final class KvCluster {
         }
     }
 
-    /** Keeps track of who is up, and passes on what became of the others. */
+    /** Tracks the running nodes, and reports crashes and failures to the listener. */
     private final class Reporter implements SupervisorListener {
         @Override
         public void started(SimProcess process) {
@@ -556,15 +565,15 @@ public final class KvCluster {
         }
     }
 
-    /** Differs whenever a single bit of either differs, as it may in a damaged datagram. */
+    /** Returns a checksum that detects any single-bit corruption of either incarnation. */
     private static long checksum(long sender, long receiver) {
         return 31 * sender + receiver;
     }
 
-    /** A message in words, for traces that are told. */
+    /** Describes a message for the trace. */
     private String describe(byte[] bytes) {
         try {
-            byte[] message = Arrays.copyOfRange(bytes, Math.min(bytes.length, INTRODUCTION_BYTES), bytes.length);
+            byte[] message = Arrays.copyOfRange(bytes, Math.min(bytes.length, HEADER_BYTES), bytes.length);
             return MessageCodec.decode(clusterId, message).toString();
         } catch (CodecException e) {
             return describeClient(Bytes.wrap(bytes));

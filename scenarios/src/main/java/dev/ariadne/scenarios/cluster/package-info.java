@@ -1,4 +1,4 @@
-/** The bridge: the production node and store on the simulated network and disk. */
+/** Runs the production Raft node and key-value store on the simulated network and disks. */
 @NullMarked
 package dev.ariadne.scenarios.cluster;
 

@@ -17,25 +17,25 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Programs of others as Maven has them, and some of ours that are compiled against them. Both are kept below the user's home, so that they are
- * fetched and built once, and are on the class path of nothing else.
+ * A third-party program from Maven, together with our test clients that are compiled against it. Both are cached under
+ * the user's home directory, so they are downloaded and compiled only once and stay off all other class paths.
  *
- * @param name of letters, digits, '.' and '-', such as {@code zookeeper-3.9.5}
- * @param title what a person calls them
- * @param dependencies what to fetch, as the element of that name in a POM
- * @param sources resources with our programs, each named as its class
+ * @param name the cache directory's name, made of letters, digits, '.' and '-', such as {@code zookeeper-3.9.5}
+ * @param title the name shown in messages
+ * @param dependencies the artifacts to download, as the contents of a POM's {@code dependencies} element
+ * @param sources the resources that hold the source code of our clients, each named after its class
  */
 public record Guest(String name, String title, String dependencies, List<String> sources) {
     private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
-    /** Before each line in which Maven says what went wrong. */
+    /** The prefix of Maven's error lines. */
     private static final String ERROR = "[ERROR]";
 
     public Guest {
         sources = List.copyOf(sources);
     }
 
-    /** Whether the programs of others have been fetched. */
+    /** Returns whether the third-party jars have been downloaded. */
     public boolean isHere() {
         return Files.isDirectory(jars());
     }
@@ -44,13 +44,13 @@ public record Guest(String name, String title, String dependencies, List<String>
         return Path.of(System.getProperty("user.home"), ".cache", "ariadne", name);
     }
 
-    /** A dependency of a POM. */
+    /** Returns a POM {@code dependency} element. */
     public static String dependency(String group, String artifact, String version, String more) {
         return "<dependency><groupId>" + group + "</groupId><artifactId>" + artifact + "</artifactId><version>"
                 + version + "</version>" + more + "</dependency>";
     }
 
-    /** An element of a POM that leaves out what others depend on, each written {@code group:artifact}. */
+    /** Returns a POM {@code exclusions} element for transitive dependencies given as {@code group:artifact}. */
     public static String without(String... names) {
         return Stream.of(names)
                 .map(name -> name.split(":", -1))
@@ -60,14 +60,15 @@ public record Guest(String name, String title, String dependencies, List<String>
     }
 
     /**
-     * Finds all classes, after fetching and compiling what is not here yet. Give all runs the same loader.
+     * Returns a class loader for the program and our clients, downloading and compiling them if necessary. Use the same
+     * loader for all runs.
      *
-     * @throws IOException if that is impossible; says why in a line
+     * @throws IOException with a one-line reason if the download or the compilation fails
      */
     public ClassLoader load() throws IOException {
         Path jars = jars();
         if (!isHere()) {
-            makeWhole(jars, this::fetch);
+            createAtomically(jars, this::fetch);
         }
         List<Path> files = new ArrayList<>();
         try (Stream<Path> found = Files.list(jars)) {
@@ -80,7 +81,7 @@ public record Guest(String name, String title, String dependencies, List<String>
         }
         Path own = jars.resolveSibling(name + "-clients-" + Long.toHexString(sum.getValue()));
         if (!Files.isDirectory(own)) {
-            makeWhole(own, into -> compile(files, into));
+            createAtomically(own, into -> compile(files, into));
         }
         files.add(own);
         return new ProgramFiles(files);
@@ -92,15 +93,15 @@ public record Guest(String name, String title, String dependencies, List<String>
         void fill(Path directory) throws IOException;
     }
 
-    /** Makes a directory that is there with all that belongs into it, or not at all. */
-    private static void makeWhole(Path directory, Filler filler) throws IOException {
+    /** Creates and fills a directory atomically, so that it is never visible while incomplete. */
+    private static void createAtomically(Path directory, Filler filler) throws IOException {
         Files.createDirectories(directory.getParent());
         Path unfinished = Files.createTempDirectory(directory.getParent(), "unfinished-");
         try {
             filler.fill(unfinished);
             Files.move(unfinished, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
-            if (!Files.isDirectory(directory)) { // which somebody else may have made meanwhile
+            if (!Files.isDirectory(directory)) { // another process may have created it in the meantime
                 throw e;
             }
         } finally {
@@ -177,7 +178,7 @@ public record Guest(String name, String title, String dependencies, List<String>
         String separator = System.getProperty("path.separator");
         String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(separator))
                 + separator
-                + System.getProperty("java.class.path"); // for what programs and simulation share
+                + System.getProperty("java.class.path"); // for the classes that clients share with the simulation
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "-nowarn", "--release", "17", "-cp", classPath, "-d", into.toString()));
         for (String source : sources) {

@@ -13,16 +13,19 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Keeps programs away from the JVM's better compiler. Each machine has a copy of their classes, few of which run for long enough to be worth
- * it: it took a third of the processor time of an ensemble of ZooKeeper.
+ * Excludes third-party programs from the JVM's optimizing compiler (C2). Each simulated machine loads its own copy of
+ * their classes, and few copies run long enough to benefit. For a ZooKeeper ensemble, C2 used a third of the CPU time.
  */
 final class QuickCompiler {
-    /** So many names of a package say whose it is, such as {@code org.apache}. */
+    /** The number of leading package segments that identify a vendor, as in {@code org.apache}. */
     private static final int NAMES = 2;
 
     private QuickCompiler() {}
 
-    /** Compiles all classes of some jars, and of packages beside them, with the quick compiler alone. Without effect on JVMs that cannot. */
+    /**
+     * Restricts the classes in the jars, and all other classes with the same vendor prefixes, to the C1 compiler. Has
+     * no effect on JVMs without compiler directives.
+     */
     static void isEnoughFor(Collection<Path> jars) throws IOException {
         SortedSet<String> packages = new TreeSet<>();
         for (Path jar : jars) {
@@ -45,7 +48,7 @@ final class QuickCompiler {
                             new Object[] {new String[] {directives.toString()}},
                             new String[] {String[].class.getName()});
         } catch (JMException e) {
-            // Another JVM: it is slower, and that is all.
+            // This JVM has no compiler directives. Runs are slower, but still correct.
         } finally {
             Files.delete(directives);
         }

@@ -1,4 +1,4 @@
-/** Programs of others that run on simulated machines, and how they come here. */
+/** Downloads and loads third-party programs that run on simulated machines. */
 @NullMarked
 package dev.ariadne.scenarios.guest;
 

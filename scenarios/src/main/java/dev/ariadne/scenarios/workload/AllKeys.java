@@ -15,46 +15,47 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a checker what clients see of all keys together, page by page of their ranges too. Each key may have an order of its own, and yet
- * no page shows two of them as they were at one time.
+ * Feeds a checker the history of all keys as one object, including the pages of range queries. Checking keys separately
+ * is not enough: each key can be linearizable while a page shows a combination of values that never existed at one
+ * time.
  */
 final class AllKeys {
-    /** At the end of a key, makes the next one. */
+    /** Appended to a key to get the next possible key. */
     private static final String NEXT = "\u0000";
 
-    /** At the end of a prefix, makes what comes after all keys that begin with it. */
+    /** Appended to a prefix to get an upper bound for all keys with that prefix. */
     private static final String END = "\uffff";
 
     private final OnlineChecker checker;
 
-    /** Number of events so far: there are more than the history of the keys has. */
+    /** The number of events so far. Pages make this larger than the number in the per-key history. */
     private int events;
 
-    /** By the event of their beginning, as they ended or as far as they are. */
+    /** The pending and completed operations, keyed by their invocation event. */
     private final TreeMap<Integer, Operation> operations = new TreeMap<>();
 
     private final LongSupplier clock;
 
     /**
-     * @param checker judges all keys as one object
-     * @param clock nanoseconds of the world
+     * @param checker checks all keys as one object
+     * @param clock supplies the simulated time in nanoseconds
      */
     AllKeys(OnlineChecker checker, LongSupplier clock) {
         this.checker = checker;
         this.clock = clock;
     }
 
-    /** What the clients saw so far, pages included. */
+    /** Returns the history so far, including pages. */
     History history() {
         return new History(List.copyOf(operations.values()));
     }
 
-    /** An operation on a key begins. Returns how it is known here. */
+    /** Records the invocation of a single-key operation, and returns its counterpart in this history. */
     Operation invoke(Operation operation) {
         return invoke(operation.process(), operation.key(), operation.function(), operation.input());
     }
 
-    /** A page is asked for. Returns how that is known here. */
+    /** Records a request for a page, and returns its operation in this history. */
     Operation invoke(long process, KvOperation.Range range) {
         return invoke(process, List.of(from(range), range.prefix().toUtf8() + END), "range", null);
     }
@@ -67,12 +68,12 @@ final class AllKeys {
         return begun;
     }
 
-    /** What began so ended as {@code operation} did. */
+    /** Completes {@code begun} with the outcome and output of {@code operation}. */
     void complete(Operation begun, Operation operation) {
         complete(begun, begun.key(), operation.outcome(), operation.output());
     }
 
-    /** The page is there. It shows all keys up to its last one if there are more, and says nothing of these. */
+    /** Records a page. If more pages follow, it covers the range only up to its own last key. */
     void complete(Operation begun, KvOperation.Range range, Result.Page page) {
         Map<String, String> found = new LinkedHashMap<>();
         String last = "";
@@ -84,7 +85,7 @@ final class AllKeys {
         complete(begun, List.of(from(range), to), Outcome.OK, found);
     }
 
-    /** There will be no page. */
+    /** Records that a request for a page failed. */
     void giveUp(Operation begun) {
         complete(begun, begun.key(), Outcome.FAIL, null);
     }
@@ -103,7 +104,7 @@ final class AllKeys {
         checker.complete(ended);
     }
 
-    /** The page before may have been of another prefix. */
+    /** Returns the range's lower bound. The continuation key may come from a page of another prefix. */
     private static String from(KvOperation.Range range) {
         String prefix = range.prefix().toUtf8();
         String next = range.after() == null ? "" : range.after().toUtf8() + NEXT;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Draws what an operator does in a run from its seed. What is drawn makes sense if everything before it was done. */
+/** Generates an operator's actions from a seed. Each action is valid if all earlier actions succeeded. */
 public final class ChangeMix {
     private final Draws draws;
     private final TreeSet<Integer> voters = new TreeSet<>();
@@ -26,10 +26,10 @@ public final class ChangeMix {
     }
 
     /**
-     * Changes and transfers with random pauses between them, in order of time.
+     * Returns membership changes and leadership transfers at random intervals, sorted by time.
      *
-     * @param size how many voters there are at first
-     * @param spares how many more machines there are
+     * @param size the initial number of voters
+     * @param spares the number of additional nodes
      */
     public static List<TimedOperation> draw(long seed, int size, int spares, long durationNanos, long meanPauseNanos) {
         Draws draws = Draws.of(seed, "operator");
@@ -45,7 +45,7 @@ public final class ChangeMix {
         return operations;
     }
 
-    /** A request that the leader hand over. */
+    /** Returns a request to transfer leadership to the given node. */
     public static TimedOperation transfer(long at, int to) {
         return new TimedOperation(at, PlannedChange.write(new PlannedChange.Transfer(to)));
     }
@@ -65,26 +65,26 @@ public final class ChangeMix {
         return joint();
     }
 
-    /** Several changes at once, sometimes left by hand. */
+    /** Generates a joint change. Sometimes the joint configuration must be left by an explicit request. */
     private List<PlannedChange> joint() {
-        boolean byHand = draws.nextInt(3) == 0;
+        boolean explicit = draws.nextInt(3) == 0;
         List<Single> changes = new ArrayList<>();
         int count = 1 + draws.nextInt(3);
         for (int i = 0; i < count; i++) {
             changes.add(single());
         }
         List<PlannedChange> planned = new ArrayList<>();
-        planned.add(new PlannedChange.Change(byHand ? Transition.JOINT_EXPLICIT : Transition.JOINT_IMPLICIT, changes));
+        planned.add(new PlannedChange.Change(explicit ? Transition.JOINT_EXPLICIT : Transition.JOINT_IMPLICIT, changes));
         if (draws.nextInt(3) == 0) {
             planned.add(new PlannedChange.Rush(any(voters)));
         }
-        if (byHand) {
+        if (explicit) {
             planned.add(new PlannedChange.Change(Transition.AUTO, List.of()));
         }
         return planned;
     }
 
-    /** One change, and what there is after it. Mostly new machines learn, and learners are given a vote. */
+    /** Generates one change and updates the expected membership. Favours adding learners and promoting them. */
     private Single single() {
         int share = draws.nextInt(100);
         if (share < 35 && !others.isEmpty()) {

@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The keys behind the hot slots. A key that has too many operations open, unknown ones included, or that has a long history, is
- * retired for a fresh one: the search for a linearization grows steeply with the first and steadily with the second.
+ * Maps each hot slot to its current key. A key is replaced by a fresh one when it has too many open operations
+ * (including indeterminate ones) or too long a history. The cost of a linearizability check grows steeply with the
+ * number of open operations, and steadily with the length of the history.
  */
 final class HotKeys {
     private static final int OPEN_MAX = 8;
@@ -25,7 +26,7 @@ final class HotKeys {
     private final Map<String, Key> current = new TreeMap<>();
     private final Map<String, Key> byName = new TreeMap<>();
 
-    /** Counts an operation that begins, and says on which key. */
+    /** Counts a new operation on the slot, and returns the key to use. */
     String begin(String slot) {
         Key key = current.get(slot);
         if (key == null || key.open >= OPEN_MAX || key.operations >= OPERATIONS_MAX) {
@@ -39,7 +40,7 @@ final class HotKeys {
         return key.name;
     }
 
-    /** Counts an operation whose outcome is known; an unknown one stays open for ever. */
+    /** Closes an operation with a known outcome. An indeterminate operation stays open permanently. */
     void end(String name) {
         Key key = byName.get(name);
         if (key != null) {

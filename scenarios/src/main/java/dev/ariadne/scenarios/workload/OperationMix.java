@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the operations of a run from its seed: unique values, so that a read names the write it saw, on a few hot keys. */
+/** Generates client operations on a few hot keys from a seed. Values are unique, so a read identifies its write. */
 public final class OperationMix {
     private OperationMix() {}
 
-    /** Operations of each client with random pauses between them, in order of time. */
+    /** Returns the operations of all clients at random intervals, sorted by time. */
     public static List<TimedOperation> draw(long seed, int clients, long durationNanos, long meanPauseNanos) {
         int slots = 1 + Draws.of(seed, "operations.slots").nextInt(4);
         List<TimedOperation> operations = new ArrayList<>();
@@ -35,7 +35,7 @@ public final class OperationMix {
         return operations;
     }
 
-    /** The same, but for half of the reads of a key a lease will do. */
+    /** Returns a copy of the operations in which about half of the gets allow a lease read. */
     public static List<TimedOperation> withLeases(long seed, List<TimedOperation> operations) {
         Draws draws = Draws.of(seed, "operations.leases");
         List<TimedOperation> changed = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class OperationMix {
         return changed;
     }
 
-    /** Whether it asks for a value and changes none. */
+    /** Returns whether the operation is read-only. */
     public static boolean isRead(TimedOperation timed) {
         return switch (PlannedOperation.parse(timed.operation()).kind()) {
             case GET, LEASED, RANGE, STALE, WATCH -> true;
@@ -56,7 +56,7 @@ public final class OperationMix {
         };
     }
 
-    /** What comes now and then on top of the rest. */
+    /** Occasionally returns an additional conditional write, range query, stale read or watch; otherwise null. */
     private static @Nullable PlannedOperation drawAnother(int client, int number, int slots, Draws draws) {
         String slot = "k" + draws.nextInt(slots);
         String prefix = draws.nextInt(2) == 0 ? "k" : slot;

@@ -35,18 +35,19 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the cluster while it runs, one step at a time.
+ * A simulated operator that reconfigures the running cluster, one step at a time.
  *
- * <p>A careful operator: a machine is replaced only while it is certain who takes part, and one at a time, because two voters without a
- * memory can be a majority. Once a step's outcome is unknown it may come to pass at any time, so from then on no machine is replaced.
+ * <p>The operator replaces a node only while it is certain of the membership. It replaces one node at a time, because
+ * two voters with empty disks could form a majority. A step with an unknown outcome may still take effect at any later
+ * time, so after such a step the operator replaces no more nodes.
  */
 final class Operator {
     private static final int ENDPOINT = KvCluster.OPERATOR;
 
-    /** Where no answer is waited for. */
-    private static final int NOBODY = ENDPOINT + 1;
+    /** The endpoint for requests whose responses are ignored. */
+    private static final int NO_REPLY_ENDPOINT = ENDPOINT + 1;
 
-    /** Of an incarnation that no machine ever has. */
+    /** An offset that yields an incarnation which no node ever has. */
     private static final long NEVER = 1_000_000;
 
     private static final ByteBuffer EMPTY = Bytes.EMPTY.buffer();
@@ -54,48 +55,48 @@ final class Operator {
     private static final long PAUSE_NANOS = 20_000_000;
 
     /**
-     * What is asked.
+     * One administrative request.
      *
-     * @param insists whether it is asked again until it is done
-     * @param then follows once it is done
+     * @param insists whether to retry the request until it succeeds
+     * @param then runs when the request has succeeded
      */
     private record Step(Administration asked, boolean insists, Runnable then) {}
 
     private final KvCluster cluster;
 
-    /** Whether the machines that are left are enough without that of a node. */
+    /** Tests whether the cluster keeps a quorum without the given node. */
     private final IntPredicate canSpare;
 
     private final Successors successors;
     private final long patience;
     private final Deque<PlannedChange> planned = new ArrayDeque<>();
 
-    /** What is still to be asked for the planned change under way. */
+    /** The remaining steps of the planned change in progress. */
     private final Deque<Step> steps = new ArrayDeque<>();
 
-    /** What was asked last and is not over. */
+    /** The step in progress, or null. */
     private @Nullable Step current;
 
     private NodeId target = NodeId.of(1);
     private long attempt;
     private long rushed;
 
-    /** When the current step is given up, unless it is insisted on. */
+    /** The time at which the current step is abandoned, unless it is retried until it succeeds. */
     private long deadline;
 
-    /** Who takes part as far as all steps so far tell; a guess while {@link #uncertain}. */
+    /** The configuration that results from the completed steps. Only a guess while {@link #uncertain} is set. */
     private Configuration known;
 
-    /** Whether something may have been done, or still be, of which nobody said so. */
+    /** Whether a step with an unknown outcome may have taken effect, or may still do so. */
     private boolean uncertain;
 
-    /** Whether nothing more will be planned but to leave a joint configuration that is only left on request. */
+    /** Whether the only remaining task is to leave a joint configuration that needs an explicit request. */
     private boolean leavesAtLast;
 
-    /** Whether nothing new is begun. */
+    /** Whether the operator has stopped starting new changes. */
     private boolean stopped;
 
-    /** Who was removed and still runs on the old disk. */
+    /** The removed members that still run on their old disks. */
     private final TreeSet<Integer> retired = new TreeSet<>();
 
     Operator(KvCluster cluster, Knobs knobs, IntPredicate canSpare, Successors successors) {
@@ -126,16 +127,16 @@ final class Operator {
         }
     }
 
-    /** It makes nothing uncertain, whenever it comes to pass: the quorums are the same. */
+    /** Sends a no-op joint change. Its outcome causes no uncertainty, because it does not change the quorums. */
     private void rush(NodeId node) {
         List<Single> nothing = List.of(new Single(Kind.UPDATE, node));
         ChangeMembers asked = new ChangeMembers(Transition.JOINT_IMPLICIT, nothing, AddressBook.EMPTY);
-        KvRequest request = new KvRequest(new RequestId(NOBODY, ++rushed), asked);
+        KvRequest request = new KvRequest(new RequestId(NO_REPLY_ENDPOINT, ++rushed), asked);
         cluster.network()
-                .send(NOBODY, (int) target.value(), KvCodec.encode(request).toByteArray(), "request");
+                .send(NO_REPLY_ENDPOINT, (int) target.value(), KvCodec.encode(request).toByteArray(), "request");
     }
 
-    /** There is a new cluster with so many members. Nothing is known of what was asked of the one before, and nothing comes of it. */
+    /** Resets the operator for a new cluster with the given number of members, and abandons all earlier requests. */
     void beginAnew(int members) {
         attempt++;
         current = null;
@@ -147,7 +148,7 @@ final class Operator {
         next();
     }
 
-    /** Begins nothing new; what was begun is finished, and a joint configuration left. */
+    /** Stops starting new changes. Finishes the change in progress, and leaves a joint configuration. */
     void stop() {
         stopped = true;
         planned.clear();
@@ -221,7 +222,10 @@ final class Operator {
         });
     }
 
-    /** Only while it is certain who takes part, and the others are enough: what happens then is up to what is asked. */
+    /**
+     * Loses a node permanently, but only if the membership is certain and the other nodes form a quorum. From then on,
+     * availability depends on the requests that follow.
+     */
     private void lose(int node) {
         if (!uncertain && !cluster.isDamaged() && canSpare.test(node)) {
             cluster.lose(node);
@@ -234,7 +238,7 @@ final class Operator {
         }
     }
 
-    /** Stops a machine, and starts it with an old disk after as long as nothing it has said is under way any more. */
+    /** Stops a node, waits until its messages are no longer in flight, and restarts it on an older disk copy. */
     private void putBack(int node) {
         if (mayPutBack(node)) {
             cluster.supervisor().crash(node, Crash.PROCESS_KILL);
@@ -248,7 +252,10 @@ final class Operator {
         }
     }
 
-    /** Only a machine that can be spared, because it may turn out to be lost with its disk; and while the others run: nobody else can tell. */
+    /**
+     * Returns whether the node's disk may be rolled back. The cluster must be able to spare the node, which may be lost
+     * as a result. All other nodes must be running, because only they can detect the rollback.
+     */
     private boolean mayPutBack(int node) {
         return cluster.hasCopy(node)
                 && !cluster.isLost(node)
@@ -258,7 +265,9 @@ final class Operator {
                 && canSpare.test(node);
     }
 
-    /** As the manual says: who has lost its promises gets an empty disk, is removed, and joins as a new member. */
+    /**
+     * Follows the documented procedure for a rolled-back disk: wipe the node, remove it, and add it as a new member.
+     */
     private void startAgainEmpty(int node) {
         cluster.lose(node);
         if (target.value() == node) {
@@ -270,7 +279,7 @@ final class Operator {
         }
     }
 
-    /** A change, and what is known after it. */
+    /** Returns a step that requests a membership change, and updates {@link #known} when it succeeds. */
     private Step change(Transition transition, List<Single> changes, boolean insists, Runnable then) {
         AddressBook contacts = AddressBook.EMPTY;
         for (Single single : changes) {
@@ -287,9 +296,11 @@ final class Operator {
     }
 
     /**
-     * A change that changes nothing. It is admitted only when the one before is over and its joint configuration left, and done by
-     * somebody who is still a member: only then may machines be switched off whose votes the configuration before needed, since a
-     * leader that removes itself may be the only one to know that it is removed.
+     * Returns a no-op change that acts as a barrier. It is accepted only after the previous change has finished and its
+     * joint configuration has been left, and it is completed by a node that is still a member.
+     *
+     * <p>Only then is it safe to shut down nodes whose votes the previous configuration needed, because a leader that
+     * removes itself may be the only node that knows of the removal.
      */
     private Step settled(Runnable then) {
         Single nothing = new Single(Kind.UPDATE, null);
@@ -317,12 +328,12 @@ final class Operator {
         try {
             return Changer.apply(known, change).configuration();
         } catch (ConfChangeException e) {
-            uncertain = true; // it was done to another configuration than ours
+            uncertain = true; // the change was applied to a configuration other than the one we expected
             return known;
         }
     }
 
-    /** Gives removed members another machine, so that they can join again. */
+    /** Gives removed members empty disks, so that they can join again. */
     private void recycle() {
         if (!uncertain && !known.isJoint() && !cluster.isDamaged()) {
             retired.forEach(cluster::replace);
@@ -344,7 +355,7 @@ final class Operator {
         }
     }
 
-    // ---- asking
+    // ---- sending requests
 
     private void ask() {
         Step step = current;

@@ -9,16 +9,16 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws requests of operators who do not ask themselves what comes of them: each of any node, whatever was asked before. */
+/** Generates the requests of a careless operator. Each targets a random node, regardless of earlier requests. */
 public final class OperatorMix {
     private static final long MEAN_PAUSE_NANOS = 300_000_000;
 
-    /** More than a tick, in which a node tells the others what is on its disk. */
+    /** Longer than one tick, within which a node reports the state of its disk to its peers. */
     private static final long PUT_BACK_NANOS_MIN = 100_000_000;
 
     private OperatorMix() {}
 
-    /** @param nodes how many machines there are, members or not */
+    /** @param nodes the total number of nodes, including non-members */
     public static List<TimedOperation> draw(long seed, int nodes, long durationNanos) {
         Draws draws = Draws.of(seed, "operators");
         List<TimedOperation> operations = new ArrayList<>();
@@ -32,7 +32,7 @@ public final class OperatorMix {
         return operations;
     }
 
-    /** Copies of disks are put back once they are out of date, or have just been taken. */
+    /** Generates disk copies and their later restoration. A restored copy may be outdated or very recent. */
     private static List<TimedOperation> oldDisks(long seed, int nodes, long durationNanos) {
         Draws draws = Draws.of(seed, "operators.disks");
         List<TimedOperation> operations = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class OperatorMix {
         return operations;
     }
 
-    /** In two of three runs all machines are replaced at once, by a new cluster that begins with a backup or with what is left. */
+    /** In two of three runs, replaces the whole cluster with one that starts from a backup or a surviving disk. */
     private static List<TimedOperation> successors(long seed, int nodes, long durationNanos) {
         Draws draws = Draws.of(seed, "operators.successors");
         long first = draws.nextLong(durationNanos / 2);
@@ -68,7 +68,7 @@ public final class OperatorMix {
             case 0, 1 -> new PlannedChange.Add(node, true);
             case 2 -> new PlannedChange.Add(node, false);
             case 3 -> new PlannedChange.Promote(node);
-            case 4 -> change(Kind.ADD_VOTER, node); // from Java, where nobody has to learn first
+            case 4 -> change(Kind.ADD_VOTER, node); // the Java API can add a voter without a learner phase
             case 5, 6, 7 -> change(Kind.REMOVE, node);
             case 8 -> new PlannedChange.Lose(node);
             default -> new PlannedChange.Transfer(node);

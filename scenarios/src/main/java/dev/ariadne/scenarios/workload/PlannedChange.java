@@ -9,62 +9,65 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Something that a plan has the operator do to the cluster. */
+/** An operator action in a plan. */
 sealed interface PlannedChange {
-    /** How lines of operators begin; all others are those of clients. */
+    /** The prefix of operator lines in a plan. All other operation lines belong to clients. */
     String PREFIX = "operator ";
 
-    /** Changes the membership; who is removed gets an empty disk and may join again. */
+    /** Changes the membership. A removed node gets an empty disk and may join again. */
     record Change(Transition transition, List<Single> changes) implements PlannedChange {
         public Change {
             changes = List.copyOf(changes);
         }
     }
 
-    /** Asks the leader to hand over. */
+    /** Requests a leadership transfer. */
     record Transfer(int to) implements PlannedChange {}
 
-    /** Tells a node that its leader is gone. */
+    /** Makes a node forget its leader. */
     record Forget(int node) implements PlannedChange {}
 
-    /** Gives a voter another machine under the same id: it comes back empty, is removed, learns, and gets its vote back. */
+    /**
+     * Replaces a voter under the same ID: it restarts with an empty disk, is removed, rejoins as a learner and is
+     * promoted.
+     */
     record Replace(int node) implements PlannedChange {}
 
     /**
-     * Asks for a joint configuration that is like the one before, in the name of a voter, without waiting for what is under way, and
-     * for no answer.
+     * Requests a joint configuration that changes nothing, as an update of the given voter. Waits neither for the
+     * change in progress nor for a response.
      */
     record Rush(int node) implements PlannedChange {}
 
     /**
-     * Adds a machine as operators do: it learns, and votes once it has caught up; or says where a member is.
+     * Adds a node as a learner that is promoted once it has caught up, or updates an existing member's address.
      *
-     * @param comes whether the machine that was added ever comes
+     * @param comes whether the added node ever starts
      */
     record Add(int node, boolean comes) implements PlannedChange {}
 
-    /** Asks for a vote for a learner. */
+    /** Promotes a learner to a voter. */
     record Promote(int node) implements PlannedChange {}
 
-    /** The machine of a node is gone for good, if the others can do without it. */
+    /** Loses a node permanently, if the cluster can spare it. */
     record Lose(int node) implements PlannedChange {}
 
-    /** Keeps a copy of the disk of a node, as somebody does who takes a snapshot of the machine. */
+    /** Saves a copy of a node's disk, like a snapshot of a virtual machine. */
     record CopyDisk(int node) implements PlannedChange {}
 
-    /** Puts that copy back, if the others can do without the node. */
+    /** Restores the saved copy of a node's disk, if the cluster can spare the node. */
     record PutBack(int node) implements PlannedChange {}
 
-    /** Takes a backup of a node, if it is up. */
+    /** Takes a backup from a node, if it is running. */
     record BackUp(int node) implements PlannedChange {}
 
-    /** All machines are gone; others begin with the last backup, if there is one, and so many of them as members. */
+    /** Replaces the cluster with one of the given size that starts from the last backup, if there is one. */
     record Restore(int members) implements PlannedChange {}
 
-    /** All machines are gone but for a majority of disks; so many others begin with the one that knows most. */
+    /** Replaces the cluster with one of the given size that starts from the most up-to-date disk of a majority. */
     record Renew(int members) implements PlannedChange {}
 
-    /** As a line of a plan. */
+    /** Formats the action as a plan line. */
     static String write(PlannedChange planned) {
         if (planned instanceof Change change) {
             return (PREFIX + "change " + text(change.transition()) + " " + Single.toString(change.changes())).strip();
@@ -96,12 +99,12 @@ sealed interface PlannedChange {
         throw new AssertionError(planned);
     }
 
-    /** @throws IllegalArgumentException if the line is none of an operator; says what is wrong */
+    /** @throws IllegalArgumentException if the line is not a valid operator action; the message gives the reason */
     static PlannedChange parse(String line) {
         String[] words = line.substring(PREFIX.length()).split(" ", 3);
         try {
             checkArgument(words.length >= 2, "a word is missing");
-            checkArgument(words.length == 2 || words[0].equals("change"), "'%s' is too much", words[words.length - 1]);
+            checkArgument(words.length == 2 || words[0].equals("change"), "unexpected argument '%s'", words[words.length - 1]);
             return switch (words[0]) {
                 case "change" -> new Change(transition(words[1]), Single.parseAll(words.length == 3 ? words[2] : ""));
                 case "transfer" -> new Transfer(node(words[1]));
@@ -117,7 +120,7 @@ sealed interface PlannedChange {
                 case "backup" -> new BackUp(node(words[1]));
                 case "restore" -> new Restore(node(words[1]));
                 case "renew" -> new Renew(node(words[1]));
-                default -> throw new IllegalArgumentException("'" + words[0] + "' is no change");
+                default -> throw new IllegalArgumentException("'" + words[0] + "' is not a known action");
             };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
@@ -136,7 +139,7 @@ sealed interface PlannedChange {
             }
         }
         String all = Arrays.stream(Transition.values()).map(PlannedChange::text).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("'" + word + "' is none of " + all);
+        throw new IllegalArgumentException("'" + word + "' is not one of " + all);
     }
 
     private static String text(Transition transition) {
@@ -144,7 +147,7 @@ sealed interface PlannedChange {
     }
 
     private static int node(String word) {
-        checkArgument(word.matches("[1-9][0-9]{0,4}"), "'%s' is no node", word);
+        checkArgument(word.matches("[1-9][0-9]{0,4}"), "'%s' is not a node number", word);
         return Integer.parseInt(word);
     }
 }

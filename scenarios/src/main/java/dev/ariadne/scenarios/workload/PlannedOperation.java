@@ -7,37 +7,37 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a plan.
+ * A client operation in a plan.
  *
- * @param client who invokes it, from 0
- * @param slot which of the hot keys it is about; the key itself changes when it is retired. A prefix of keys, for ranges and watches
- * @param value what is written; null for those that write nothing
+ * @param client the number of the invoking client, starting at 0
+ * @param slot the hot slot, which {@link HotKeys} maps to its current key; for ranges and watches, a key prefix
+ * @param value the value to write, or null if the operation writes no value
  */
 public record PlannedOperation(
         int client, Kind kind, String slot, @Nullable String value) {
-    /** What is done to the key. */
+    /** The type of an operation. */
     public enum Kind {
         PUT,
         GET,
-        /** The same, and a lease will do. */
+        /** A get that may be served under a lease. */
         LEASED,
         DELETE,
-        /** Expects what the client last saw there. */
+        /** A compare-and-set that expects the value that the client last saw. */
         CAS,
-        /** Expects the revision that the client last saw there. */
+        /** A conditional put that expects the revision that the client last saw. */
         REVISE,
-        /** Reads a page of keys, the one after the last that the client has read. */
+        /** Reads the page of keys that follows the client's previous page. */
         RANGE,
-        /** The same, of what a node has applied. */
+        /** Like {@link #RANGE}, but reads a node's local state, which may be stale. */
         STALE,
-        /** Waits for changes since the last that the client has seen. */
+        /** Waits for changes after the last one that the client has seen. */
         WATCH;
 
         private boolean writes() {
             return this == PUT || this == CAS || this == REVISE;
         }
 
-        /** Whether it is about one key, and so part of the history. */
+        /** Returns whether the operation concerns a single key, and thus belongs to the per-key history. */
         boolean isOnKey() {
             return this != RANGE && this != STALE && this != WATCH;
         }
@@ -48,18 +48,18 @@ public record PlannedOperation(
         checkArgument(kind.writes() == (value != null), "%s with value %s", kind, value);
     }
 
-    /** The same with a longer value. */
+    /** Returns this operation with its value padded to the given length. */
     PlannedOperation paddedTo(int bytes) {
         return value == null ? this : new PlannedOperation(client, kind, slot, Strings.padEnd(value, bytes, '.'));
     }
 
-    /** As a line of a plan. */
+    /** Formats the operation as a plan line. */
     public String toText() {
         return "client=" + client + " " + kind.name().toLowerCase(Locale.ROOT) + " " + slot
                 + (value == null ? "" : " " + value);
     }
 
-    /** @throws IllegalArgumentException if the line is no operation; says what is wrong */
+    /** @throws IllegalArgumentException if the line is not a valid operation; the message gives the reason */
     public static PlannedOperation parse(String line) {
         String[] words = line.split(" ", -1);
         checkArgument(

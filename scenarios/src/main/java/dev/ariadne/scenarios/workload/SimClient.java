@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A production client on the simulated network. Clients do not crash; what they speak to does. */
+/** Runs a production client on the simulated network. Only servers crash; clients never do. */
 final class SimClient {
     private final KvCluster cluster;
     private final World world;
@@ -29,7 +29,7 @@ final class SimClient {
     private @Nullable Consumer<Outcome> onOutcome;
     private @Nullable Timer alarm;
 
-    /** What it has asked for last. */
+    /** The body of the last request sent. */
     private KvRequest.@Nullable Body sent;
 
     SimClient(KvCluster cluster, int number, ClientConfig config) {
@@ -45,7 +45,7 @@ final class SimClient {
         return client.isIdle();
     }
 
-    /** What it waits for an answer to; null if it has asked for nothing. */
+    /** Returns the request that awaits a response, or null if the current operation has not sent one. */
     KvRequest.@Nullable Body waitsFor() {
         return sent;
     }
@@ -57,7 +57,7 @@ final class SimClient {
         act(client.start(world.now(), operation));
     }
 
-    /** What the network brings. */
+    /** Passes replies and disconnects from the network to the client. */
     private final class Arrivals implements Receiver {
         @Override
         public void receive(int from, byte[] bytes) {
@@ -91,7 +91,7 @@ final class SimClient {
 
     private void finish(Outcome outcome) {
         Consumer<Outcome> then = onOutcome;
-        verify(then != null, "client %s finished what was not begun", endpoint);
+        verify(then != null, "client %s finished an operation that was never started", endpoint);
         onOutcome = null;
         then.accept(outcome);
     }

@@ -1,13 +1,15 @@
 package dev.ariadne.scenarios.workload;
 
-/** Puts new clusters in the place of one, at an operator's word. */
+/** Takes backups and replaces the whole cluster at the operator's request. */
 public interface Successors {
-    /** Takes a backup of a node; without effect on one that is down, or has nothing yet. */
+    /** Takes a backup from a node. Has no effect if the node is down or has applied nothing. */
     void backUp(int node);
 
-    /** Begins a cluster of so many members with the last backup, if there is one. */
+    /** Starts a cluster with the given number of members from the last backup, if there is one. */
     void restore(int members);
 
-    /** Begins a cluster of so many members with the disk that knows most, if a majority of disks is left. */
+    /**
+     * Starts a cluster with the given number of members from the most up-to-date disk, if a majority of disks is left.
+     */
     void renew(int members);
 }

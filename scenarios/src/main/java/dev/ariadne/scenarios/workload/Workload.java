@@ -35,34 +35,34 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of a run. Each invokes its planned operations in order, one at a time and none before its time, and writes down what
- * it saw.
+ * Runs the clients and records their history. Each client invokes its planned operations in order, one at a time, and
+ * never before the planned time.
  */
 public final class Workload {
-    /** One client and what it has still to do. */
+    /** A client with its queue of pending operations. */
     private static final class Worker {
         final int number;
         final SimClient client;
         final Deque<PlannedOperation> queue = new ArrayDeque<>();
 
-        /** What this client last saw of a key; null for nothing there. */
+        /** The value that this client last saw for each key, or null if the key was absent. */
         final Map<String, @Nullable String> seen = new TreeMap<>();
 
-        /** The revision of what it last saw of a key, and what that was; nothing if there was nothing. */
+        /** The revision and value that this client last saw for each key. Absent keys have no entry. */
         final Map<String, Seen> revisions = new TreeMap<>();
 
-        /** The last key of the last page it has read, if there was another after it. */
+        /** The last key of the previous page, or null if that page was the final one. */
         @Nullable
         Bytes lastKey;
 
-        /** What it has seen changes up to. */
+        /** The revision up to which this client has seen changes. */
         long watched;
 
-        /** The operation on a key that is under way, as it is written down. */
+        /** The single-key operation in flight, as recorded in the histories. */
         @Nullable
         Begun begun;
 
-        /** Whether some of these changes were taken back, which it has not been told. */
+        /** Whether changes that this client saw were rolled back, and the client has not been notified yet. */
         boolean mustStartOver;
 
         Worker(int number, SimClient client) {
@@ -73,7 +73,7 @@ public final class Workload {
 
     private record Seen(String value, long revision) {}
 
-    /** @param id in {@link #recorder} */
+    /** @param id the operation's ID in {@link #recorder} */
     private record Begun(int id, Operation among) {}
 
     private static final int PAGE = 2;
@@ -85,10 +85,10 @@ public final class Workload {
     private final long patience;
     private final Recorder recorder = new Recorder();
 
-    /** Hears of everything that is recorded. */
+    /** Receives every recorded single-key operation. */
     private final OnlineChecker checker;
 
-    /** Hears of that and of pages. */
+    /** Receives the single-key operations and the pages of range queries. */
     private final AllKeys allKeys;
 
     private final HotKeys keys = new HotKeys();
@@ -99,19 +99,19 @@ public final class Workload {
     private long refused;
     private long unknown;
 
-    /** Operations for which a client's patience was not enough. */
+    /** The number of operations that timed out. */
     private long givenUp;
 
     private boolean stopped;
 
     /**
-     * The clients that {@code knobs} ask for.
+     * Creates the number of clients that {@code knobs} specifies.
      *
-     * @param checker hears of every operation on a key when it begins and when it ends
-     * @param together hears of these and of every page of a range, of all keys as one object
-     * @param complain hears of an answer that is none to what was asked
-     * @param canSpare whether the machines that are left are enough without that of a node
-     * @param successors puts new clusters in the place of this one
+     * @param checker receives the invocation and completion of every single-key operation
+     * @param together receives those operations and every page of a range query, and checks all keys as one object
+     * @param complain receives a message for each response that does not match its request
+     * @param canSpare tests whether the cluster keeps a quorum without the given node
+     * @param successors replaces the cluster at the operator's request
      */
     public Workload(
             KvCluster cluster,
@@ -140,7 +140,7 @@ public final class Workload {
         }
     }
 
-    /** @throws IllegalArgumentException if an operation is none, or its client does not exist */
+    /** @throws IllegalArgumentException if an operation is invalid, or its client does not exist */
     public void schedule(List<TimedOperation> operations) {
         for (TimedOperation timed : operations) {
             if (timed.operation().startsWith(PlannedChange.PREFIX)) {
@@ -175,8 +175,8 @@ public final class Workload {
     }
 
     /**
-     * A new cluster has taken the place of the one before, of which it has all up to an entry. Who watches from a later one on has to be told
-     * that something is missing.
+     * Called when a new cluster has replaced the old one, keeping the entries up to index {@code last}. The store must
+     * notify clients that watch from a later revision that changes are missing.
      */
     public void beginAnew(int members, long last) {
         workers.stream().filter(worker -> worker.watched > last).forEach(worker -> worker.mustStartOver = true);
@@ -184,11 +184,11 @@ public final class Workload {
     }
 
     /**
-     * The store goes back to what it was. Operations under way that it knows nothing of may have been done, and may be done again; they are
-     * written down as two.
+     * Records that the store was rolled back. An operation in flight that the restored state does not include may have
+     * taken effect before the rollback and may take effect again, so it is recorded as two operations.
      *
-     * @param state what it goes back to
-     * @param changed keys that held something else, and what they hold now; null for nothing
+     * @param state the restored state
+     * @param changed the keys that were rolled back, with their restored values (null if the key is absent)
      */
     public void takeBack(KvState state, Map<Bytes, @Nullable Bytes> changed) {
         List<Worker> torn = workers.stream()
@@ -219,14 +219,14 @@ public final class Workload {
         return false;
     }
 
-    /** Nothing new is begun from now on. */
+    /** Stops starting new operations. */
     public void stop() {
         stopped = true;
         workers.forEach(worker -> worker.queue.clear());
         operator.stop();
     }
 
-    /** Every client writes and then reads once more. */
+    /** Makes every client perform one more write and one more read. */
     public void probe() {
         probes++;
         for (Worker worker : workers) {
@@ -236,13 +236,13 @@ public final class Workload {
         }
     }
 
-    /** Whether every client has all its answers, and the operator too. */
+    /** Returns whether all clients and the operator have finished their operations. */
     public boolean isIdle() {
         return operator.isIdle()
                 && workers.stream().allMatch(worker -> worker.client.isIdle() && worker.queue.isEmpty());
     }
 
-    /** Whether the operator has nothing under way. */
+    /** Returns whether the operator has no request in flight or queued. */
     public boolean isOperatorIdle() {
         return operator.isIdle();
     }
@@ -259,17 +259,17 @@ public final class Workload {
         return unknown;
     }
 
-    /** Operations that were not done when their client's patience was at its end. */
+    /** Returns the number of operations that timed out. */
     public long givenUp() {
         return givenUp;
     }
 
-    /** What the clients saw so far, pages of ranges included. */
+    /** Returns the history of all keys as one object, including the pages of range queries. */
     public History historyOfAllKeys() {
         return allKeys.history();
     }
 
-    /** What the clients saw so far of single keys. */
+    /** Returns the history of single-key operations. */
     public History history() {
         return recorder.history();
     }
@@ -283,7 +283,7 @@ public final class Workload {
         }
     }
 
-    /** What is about many keys is no part of the history of any of them. */
+    /** Starts a multi-key read, which is not part of the per-key history. */
     private void scan(Worker worker, PlannedOperation planned) {
         Bytes prefix = Bytes.utf8(planned.slot());
         KvOperation.Range range = new KvOperation.Range(prefix, worker.lastKey, PAGE);
@@ -310,23 +310,23 @@ public final class Workload {
     private void scanned(Worker worker, PlannedOperation planned, Outcome outcome) {
         boolean watches = planned.kind() == Kind.WATCH;
         if (!(outcome instanceof Outcome.Done finished)) {
-            return; // it had no effect, whatever is known
+            return; // a read has no effect, regardless of its outcome
         }
         if (!watches && finished.result() instanceof Result.Page page) {
             int last = page.pairs().size() - 1;
             worker.lastKey = page.more() ? page.pairs().get(last).key() : null;
         } else if (watches && finished.result() instanceof Result.Changes changes) {
-            // a machine that has only joined the cluster may know of nothing newer, and says nothing by that
+            // A node that has just joined may have no newer revision, so such a response proves nothing.
             if (worker.mustStartOver && changes.revision() > worker.watched) {
-                complain.accept("who has seen changes up to " + worker.watched
-                        + ", which were taken back, is only told of " + changes);
+                complain.accept("a watcher saw changes up to revision " + worker.watched
+                        + ", which were rolled back, but received only " + changes);
             }
             worker.watched = changes.revision();
         } else if (watches && finished.result() instanceof Result.Forgotten forgotten) {
             worker.watched = forgotten.oldest();
             worker.mustStartOver = false;
         } else {
-            complain.accept(planned.kind() + " is answered with " + finished.result());
+            complain.accept(planned.kind() + " received the unexpected result " + finished.result());
         }
     }
 
@@ -343,7 +343,7 @@ public final class Workload {
             case REVISE -> Arrays.asList(seen == null ? null : seen.value(), planned.value());
             default -> planned.value();
         };
-        // No value is written twice, so a revision stands for a value, and this is a compare-and-set to the model.
+        // Values are unique, so a revision identifies a value and the model can treat REVISE as a compare-and-set.
         String function = switch (planned.kind()) {
             case REVISE -> "cas";
             case LEASED -> "get";
@@ -380,12 +380,12 @@ public final class Workload {
 
     private void complete(Worker worker, PlannedOperation planned, String key, Begun begun, Outcome outcome) {
         if (outcome instanceof Outcome.Done finished && !answers(planned.kind(), finished.result())) {
-            complain.accept(planned.kind() + " of " + key + " is answered with " + finished.result());
+            complain.accept(planned.kind() + " of " + key + " received the unexpected result " + finished.result());
         } else if (outcome instanceof Outcome.Done differs && differs.result() instanceof Result.RevisionDiffers) {
             done++;
             keys.end(key);
             worker.revisions.remove(key);
-            end(begun, dev.ariadne.checker.history.Outcome.FAIL, null); // what is there it does not say
+            end(begun, dev.ariadne.checker.history.Outcome.FAIL, null); // the response does not include the current value
         } else if (outcome instanceof Outcome.Done finished) {
             done++;
             keys.end(key);
@@ -428,7 +428,10 @@ public final class Workload {
         };
     }
 
-    /** What the model compares: nothing for a put, the value of a get, what a delete or compare-and-set found. */
+    /**
+     * Returns the output that the model compares: null for a put, the value for a get, and the previous state for a
+     * delete or a compare-and-set.
+     */
     private static @Nullable Object output(Result result) {
         if (result instanceof Result.Written) {
             return null;

@@ -1,4 +1,7 @@
-/** What simulated clients do, made so that its history can be checked in good time; and what operators do to the cluster meanwhile. */
+/**
+ * The workloads of simulated clients and operators. Client operations are chosen so that their history is quick to
+ * check, while the operator reconfigures the cluster.
+ */
 @NullMarked
 package dev.ariadne.scenarios.workload;
 

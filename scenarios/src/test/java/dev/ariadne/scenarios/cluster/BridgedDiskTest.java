@@ -6,7 +6,7 @@ import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.World;
 
-/** Holds the simulated disk to what the real one promises. */
+/** Runs the real disk's contract tests against the simulated disk. */
 class BridgedDiskTest extends DiskContract {
     private final Disk disk = new BridgedDisk(new SimDisk(new World(1), 1, DiskTiming.SSD));
 

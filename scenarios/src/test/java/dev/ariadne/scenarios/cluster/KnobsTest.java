@@ -15,7 +15,7 @@ class KnobsTest {
     }
 
     @Test
-    void what_is_no_knob_or_out_of_range_is_refused_by_name() {
+    void unknown_knobs_and_invalid_values_are_rejected_by_name() {
         assertThatThrownBy(() -> fromText("nodez", "3")).hasMessageContaining("unknown knob 'nodez'");
         assertThatThrownBy(() -> fromText("nodes", "8"))
                 .hasMessageContaining("knob nodes must be between 1 and 7, not 8");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class QuickCompilerTest {
     @Test
-    void the_jvm_leaves_the_classes_of_jars_to_its_quick_compiler(@TempDir Path directory)
+    void classes_in_the_jars_are_excluded_from_the_c2_compiler(@TempDir Path directory)
             throws IOException, JMException {
         Path jar = directory.resolve("some.jar");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {

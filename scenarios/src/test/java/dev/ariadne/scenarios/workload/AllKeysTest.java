@@ -31,7 +31,7 @@ class AllKeysTest {
     }
 
     @Test
-    void pages_show_what_was_written_before_in_their_part_of_the_keys() {
+    void pages_show_earlier_writes_within_their_range() {
         page("a", null, false, "a.0");
         page("b", null, false, "b.0");
         page("a.0", null, false, "a.0");
@@ -40,7 +40,7 @@ class AllKeysTest {
     }
 
     @Test
-    void a_page_that_is_cut_says_nothing_of_what_follows() {
+    void a_truncated_page_does_not_constrain_later_keys() {
         put("a.1");
         page("a", null, true, "a.0");
         page("a", "a.0", false, "a.1");
@@ -50,7 +50,7 @@ class AllKeysTest {
     }
 
     @Test
-    void the_page_before_may_have_been_of_another_prefix() {
+    void the_continuation_key_may_come_from_another_prefix() {
         page("c", "a.0", false, "c.0");
         page("a", "b.0", false);
         assertThat(checker.answer()).isEqualTo(Answer.LINEARIZABLE);
@@ -59,7 +59,7 @@ class AllKeysTest {
     }
 
     @Test
-    void no_two_pages_show_two_writes_in_different_orders() {
+    void pages_that_show_two_writes_in_different_orders_are_not_linearizable() {
         for (String key : new String[] {"k1.0", "k2.0"}) {
             all.invoke(recorder.operation(recorder.invoke(1, key, "put", "1", 0)));
         }
@@ -73,7 +73,7 @@ class AllKeysTest {
     }
 
     @Test
-    void a_page_that_never_came_says_nothing() {
+    void a_failed_range_query_does_not_constrain_the_history() {
         all.giveUp(all.invoke(CLIENT, range("a", null)));
         page("a", null, false, "a.0");
         assertThat(checker.answer()).isEqualTo(Answer.LINEARIZABLE);

@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChangeMixTest {
     private static final long SECOND = 1_000_000_000L;
 
-    /** Whatever is drawn can be carried out, one after the other, and names only machines that there are. */
+    /** The generated changes can be applied in order, and refer only to existing nodes. */
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1", "2, 2", "3, 3", "7, 4"})
-    void what_is_drawn_fits(int size, int spares) throws ConfChangeException {
+    void generated_changes_are_valid_in_sequence(int size, int spares) throws ConfChangeException {
         for (long seed = 1; seed <= 100; seed++) {
             Configuration configuration =
                     Configuration.of(LongStream.rangeClosed(1, size).toArray());
@@ -56,7 +56,7 @@ class ChangeMixTest {
     }
 
     @Test
-    void all_kinds_are_drawn_in_order_of_time() {
+    void all_kinds_of_actions_are_generated_in_time_order() {
         List<TimedOperation> operations = ChangeMix.draw(1, 3, 3, 100 * SECOND, SECOND / 2);
         assertThat(operations).isSortedAccordingTo((a, b) -> Long.compare(a.at(), b.at()));
         assertThat(operations).extracting(TimedOperation::at).allMatch(at -> at >= 0 && at < 100 * SECOND);

@@ -29,21 +29,21 @@ class PlannedChangeTest {
                 "operator restore 3",
                 "operator renew 3"
             })
-    void a_line_is_read_and_written_alike(String line) {
+    void parsing_and_formatting_preserve_a_line(String line) {
         assertThat(PlannedChange.write(PlannedChange.parse(line))).isEqualTo(line);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     operator transfer       | a word is missing
-                    operator dismiss 2      | 'dismiss' is no change
-                    operator transfer two   | 'two' is no node
-                    operator replace 0      | '0' is no node
-                    operator replace 2 3    | '3' is too much
-                    operator change later   | 'later' is none of auto, joint_implicit, joint_explicit
+                    operator dismiss 2      | 'dismiss' is not a known action
+                    operator transfer two   | 'two' is not a node number
+                    operator replace 0      | '0' is not a node number
+                    operator replace 2 3    | unexpected argument '3'
+                    operator change later   | 'later' is not one of auto, joint_implicit, joint_explicit
                     operator change auto x4 | "x4" is not a change such as v1, l2, r3 or u4
                     """)
-    void a_line_that_is_none_is_refused_in_one_that_names_it(String line, String why) {
+    void an_invalid_line_is_rejected_with_the_line_and_the_reason(String line, String why) {
         assertThatThrownBy(() -> PlannedChange.parse(line))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("'" + line + "' is not 'operator change TRANSITION [v1 l2 r3 ...]', or 'operator WORD N'"
