@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Clients that add texts to a list, and what must hold of it: nothing that was acknowledged is missing, out of order, or there twice.
- * Servers answer {@code add TEXT} with a number, or with whatever else if they cannot, and {@code list} with what they have.
+ * A workload whose clients append texts to a list. It checks that no acknowledged text is missing, reordered or
+ * duplicated. A server responds to {@code add TEXT} with a number on success and with any other text on failure. It
+ * responds to {@code list} with its copy of the list.
  */
 final class Adding {
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -22,22 +23,22 @@ final class Adding {
     private final int pauseMillis;
     private final List<String> servers;
 
-    /** What was acknowledged, by client, in that order. */
+    /** Each client's acknowledged texts, in order. */
     private final TreeMap<String, List<String>> acknowledged = new TreeMap<>();
 
     private final Set<String> done = new HashSet<>();
     private boolean isOver;
 
-    /** What the servers had when they were last asked. */
+    /** The list that each server returned in the last round of reads. */
     private List<List<String>> lists = List.of();
 
-    /** Whether they are still to be judged. */
+    /** Whether {@link #lists} has changed since it was last checked. */
     private boolean areNew;
 
-    /** What is wrong with those that were judged last; empty if nothing is. */
+    /** The problem found by the last check, or empty if there was none. */
     private String problem = "no list was read";
 
-    /** @param pauseMillis how long a client waits after each text */
+    /** @param pauseMillis how long a client waits after each append */
     Adding(Sim sim, int port, int pauseMillis, String... servers) {
         this.sim = sim;
         this.pauseMillis = pauseMillis;
@@ -59,7 +60,7 @@ final class Adding {
             try (LineClient server = new LineClient(servers.get(turn % servers.size()), port, TIMEOUT_MILLIS)) {
                 for (boolean isAdded = true; isAdded && !isOver; ) {
                     String text = name + " at "
-                            + System.nanoTime(); // another one each time, since nobody knows of one that failed
+                            + System.nanoTime(); // always new, because a failed append may have taken effect
                     isAdded = server.ask("add " + text).get(0).matches("\\d+");
                     if (isAdded) {
                         mine.add(text);
@@ -67,14 +68,14 @@ final class Adding {
                     }
                 }
             } catch (IOException e) {
-                // the next one may answer
+                // try the next server
             }
             Thread.sleep(50);
         }
         done.add(name);
     }
 
-    /** Ends all faults and clients, and checks what every server has once it had the time to catch up. */
+    /** Heals all faults, stops the clients, and checks each server's list after it has had time to catch up. */
     void check() {
         sim.heal();
         isOver = true;
@@ -97,7 +98,7 @@ final class Adding {
         }
     }
 
-    /** What is wrong with the last lists, which is asked after every event and found out once. */
+    /** Returns the problem with the latest lists. The result is cached, because this is called after every event. */
     private String problem() {
         if (areNew) {
             areNew = false;
@@ -106,7 +107,7 @@ final class Adding {
         return problem;
     }
 
-    /** What is wrong with the lists of all servers; empty if nothing is. */
+    /** Returns the problem with the servers' lists, or an empty string if there is none. */
     private String problem(List<List<String>> all) {
         if (new HashSet<>(all).size() > 1) {
             return "different lists of " + all.stream().map(List::size).toList();

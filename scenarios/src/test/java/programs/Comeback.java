@@ -9,23 +9,27 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * Faults by which whoever leads is deposed and leads again, with answers from the first time still under way: what is left of an earlier
- * term is rare under faults that know nothing of each other. Asks the system for nothing but who leads.
+ * Injects faults that depose the leader and then re-elect it while responses from its first term are still in flight.
+ * Independent random faults rarely produce such leftovers from an earlier term. This class needs to know only which
+ * node is the leader.
  *
  * <ol>
- *   <li>The leader and one other node lose the rest, and what that node answers hangs.
- *   <li>Once the rest has another leader all are connected for a while, but for the answers that hang.
- *   <li>Nobody but the first leader reaches anybody, so that nobody else can be elected. When it is, all ends.
+ *   <li>The leader and one other node are partitioned from the rest, and that node's responses are held back.
+ *   <li>Once the rest has elected a new leader, the partition heals for a while. The responses are still held back.
+ *   <li>Only the first leader can reach other nodes, so no other node can be elected. After its election, all faults
+ *       end.
  * </ol>
  */
 final class Comeback {
     private static final Duration LOOK = Duration.ofMillis(1);
     private static final long MILLI = 1_000_000;
 
-    /** Between two of them, in the mean. */
+    /** The mean pause between two rounds. */
     private static final long PAUSE_NANOS = 4_000 * MILLI;
 
-    /** The first leader may lack what the second one committed, and never be elected. */
+    /**
+     * A timeout is needed because the first leader may lack entries that the second committed, and never be elected.
+     */
     private static final long PATIENCE_NANOS = 15_000 * MILLI;
 
     private final Sim sim;
@@ -34,7 +38,7 @@ final class Comeback {
     private final Draws draws;
     private boolean isOver;
 
-    /** @param leader who was elected last; 0 if nobody was */
+    /** @param leader supplies the most recently elected leader, or 0 if there has been none */
     Comeback(Sim sim, List<Integer> nodes, IntSupplier leader) {
         this.sim = sim;
         this.nodes = List.copyOf(nodes);
@@ -42,12 +46,12 @@ final class Comeback {
         draws = sim.draws("comeback");
     }
 
-    /** Has them happen until the end, one after the other. */
+    /** Schedules one round after another until {@link #end} is called. */
     void schedule() {
         after(draws.nextLong(2 * PAUSE_NANOS), () -> await(() -> leader.getAsInt() != 0, this::depose));
     }
 
-    /** Begins nothing any more. Faults that have begun are for {@link Sim#heal} to end. */
+    /** Stops injecting faults. Use {@link Sim#heal} to end the active ones. */
     void end() {
         isOver = true;
     }
@@ -98,7 +102,7 @@ final class Comeback {
                 }));
     }
 
-    /** Goes on once a condition holds, or after some time in which it never did. */
+    /** Runs {@code then} once the condition holds, or after a timeout. */
     private void await(BooleanSupplier condition, Runnable then) {
         await(condition, sim.world().now() + PATIENCE_NANOS, then);
     }

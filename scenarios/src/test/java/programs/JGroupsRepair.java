@@ -22,18 +22,18 @@ import org.jgroups.raft.util.CommitTable;
 import org.jgroups.raft.util.RequestTable;
 import org.jgroups.util.Util;
 
-/** The protocol of jgroups-raft 1.1.4 without the bugs that {@link JGroupsStepsTest} shows. */
+/** The RAFT protocol of jgroups-raft 1.1.4 with fixes for the bugs that {@link JGroupsStepsTest} reproduces. */
 public final class JGroupsRepair extends RAFT {
     static {
         ClassConfigurator.addProtocol((short) 1_521, JGroupsRepair.class);
     }
 
-    /** Up to where the log is that of whoever leads in {@link #matchedTerm}. */
+    /** The highest index at which this log is known to match that of the leader of {@link #matchedTerm}. */
     private long matched;
 
     private long matchedTerm;
 
-    /** When those who lack entries were last sent some. */
+    /** The time of the last resend to lagging followers. */
     private long resentNanos;
 
     public JGroupsRepair() {
@@ -41,7 +41,7 @@ public final class JGroupsRepair extends RAFT {
         impl = new TakesEntries();
     }
 
-    /** Entries of earlier terms do not take it back to those. */
+    /** A log whose current term does not decrease when entries of earlier terms are appended. */
     public static final class KeepsTerms extends FileBasedLog {
         @Override
         public Log currentTerm(long term) {
@@ -49,7 +49,7 @@ public final class JGroupsRepair extends RAFT {
         }
     }
 
-    /** Deletes only what the leader replaces, and acknowledges only what it has from there. */
+    /** A follower that deletes only conflicting entries, and acknowledges only entries that match the leader's log. */
     private final class TakesEntries extends Follower {
         TakesEntries() {
             super(JGroupsRepair.this);
@@ -92,13 +92,13 @@ public final class JGroupsRepair extends RAFT {
                 if (index <= last_appended && log_impl.get(index).term() != entry.term()) {
                     deleteAllLogEntriesStartingFrom(index);
                 }
-                append(index, new LogEntries().add(entry)); // unless it is there
+                append(index, new LogEntries().add(entry)); // does nothing if the entry exists
             }
             index++;
         }
     }
 
-    /** Tells who leads in an earlier term that this is over. It has another leader elected. */
+    /** Informs a leader from an earlier term of the current term. That leader then starts a new election. */
     @Override
     public void handleUpRequest(Message message, RaftHeader header) {
         boolean led = isLeader();
@@ -113,7 +113,7 @@ public final class JGroupsRepair extends RAFT {
         }
     }
 
-    /** Sends others what they lack, whatever else there is to do. */
+    /** Resends missing entries periodically, even if the request queue is never idle. */
     @Override
     protected void processQueue() {
         CommitTable others = commit_table;
@@ -124,7 +124,7 @@ public final class JGroupsRepair extends RAFT {
         super.processQueue();
     }
 
-    /** A leader commits up to an entry of its own term that a majority has. */
+    /** Makes a leader commit only up to an entry of its own term that a majority holds. */
     @Override
     protected RAFT commitLogTo(long index, boolean isAnswered) {
         long to = Math.min(index, last_appended);
@@ -137,7 +137,7 @@ public final class JGroupsRepair extends RAFT {
         return to > commit_index ? super.commitLogTo(to, isAnswered) : this;
     }
 
-    /** Gives a new leader an entry of its own term to begin with. */
+    /** Makes a new leader append a no-op entry in its own term. */
     @Override
     protected RAFT changeRole(Role role) {
         if (role == Role.Follower) {
@@ -160,7 +160,7 @@ public final class JGroupsRepair extends RAFT {
     private static byte[] nothing() {
         try {
             return Util.streamableToByteBuffer(new InternalCommand(InternalCommand.Type.noop, null));
-        } catch (Exception e) { // as the library declares it
+        } catch (Exception e) { // the library declares Exception
             throw new IllegalStateException(e);
         }
     }

@@ -15,8 +15,8 @@ import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
 
 /**
- * A list of texts, replicated by jgroups-raft, each change of which is synced before it is acknowledged. {@code add TEXT} adds one, and whatever
- * else shows what this replica has.
+ * A list of texts replicated by jgroups-raft. Each change is synced before it is acknowledged. {@code add TEXT} appends
+ * a text, and any other request returns this replica's list.
  */
 public final class JGroupsServer {
     private static final int CLIENTS = 4000;
@@ -55,7 +55,7 @@ public final class JGroupsServer {
     private final Texts texts = new Texts();
     private final RaftHandle raft;
 
-    /** @throws SecurityException if the others have not yet noticed that an earlier process of this host is no more */
+    /** @throws SecurityException if the other members have not yet noticed that this host's previous process is gone */
     private JGroupsServer(String self, String directory, List<String> hosts) throws Exception {
         JChannel channel = new JChannel(
                         new ByteArrayInputStream(stack(self, directory, hosts).getBytes(StandardCharsets.UTF_8)))
@@ -70,7 +70,7 @@ public final class JGroupsServer {
         }
     }
 
-    /** The protocols of the library's own examples, over TCP and without multicast. */
+    /** Returns the protocol stack of the library's own examples, over TCP and without multicast. */
     private static String stack(String self, String directory, List<String> hosts) {
         String initial = hosts.stream().map(host -> host + "[" + MEMBERS + "]").collect(Collectors.joining(","));
         return "<config xmlns=\"urn:org:jgroups\">"
@@ -104,7 +104,7 @@ public final class JGroupsServer {
             byte[] text = line.substring(4).getBytes(StandardCharsets.UTF_8);
             byte[] size = raft.setAsync(text, 0, text.length).get(5, TimeUnit.SECONDS);
             return List.of("" + ByteBuffer.wrap(size).getInt());
-        } catch (Exception e) { // as the library declares it
+        } catch (Exception e) { // the library declares Exception
             return List.of("failed: " + e);
         }
     }
@@ -120,7 +120,7 @@ public final class JGroupsServer {
         }
     }
 
-    /** Arguments: this host, the directory of its log, and the hosts of all members. */
+    /** Arguments: this host, its log directory, and the hosts of all members. */
     public static void main(String[] arguments) {
         try {
             List<String> hosts = List.of(arguments).subList(2, arguments.length);
@@ -128,7 +128,7 @@ public final class JGroupsServer {
             LineServer.serve(CLIENTS, server::answer);
         } catch (Exception e) {
             e.printStackTrace();
-            System.exit(1); // for threads of the library would keep the process up
+            System.exit(1); // the library's threads would otherwise keep the process alive
         }
     }
 }

@@ -35,12 +35,12 @@ import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bugs of jgroups-raft 1.1.4 that seeds of {@link JGroupsTest} have shown, step by step. */
+/** Step-by-step reproductions of the jgroups-raft 1.1.4 bugs that {@link JGroupsTest} found with random seeds. */
 @Tag("live")
 class JGroupsStepsTest {
     private static final String LOGS = "/logs";
 
-    /** How many changes a node has applied. */
+    /** Counts the changes that a node has applied. */
     private static final class Counter implements StateMachine {
         private volatile int count;
 
@@ -85,12 +85,13 @@ class JGroupsStepsTest {
     }
 
     /**
-     * A node that gets entries of an earlier term writes that one down for its own ({@code FileBasedLog.append}, line 220). After a restart it has
-     * forgotten for whom it voted since, and there can be two leaders in one term.
+     * A node that receives entries of an earlier term stores that term as its current term ({@code
+     * FileBasedLog.append}, line 220). After a restart it has forgotten its later votes, so one term can have two
+     * leaders.
      */
     @Test
     @OnMachine
-    void entries_of_an_earlier_term_take_a_node_back_to_it() throws Exception {
+    void appending_entries_of_an_earlier_term_lowers_the_stored_term() throws Exception {
         FileBasedLog log = new FileBasedLog();
         log.init(LOGS, Map.of());
         log.currentTerm(3);
@@ -103,11 +104,11 @@ class JGroupsStepsTest {
     }
 
     /**
-     * A follower whose log is longer than the leader's acknowledges all of its own. By that the leader's last entries have their majority, and
-     * nobody commits them ({@code RequestTable.add}, line 88).
+     * A follower whose log is longer than the leader's acknowledges its whole log. That gives the leader's last entries
+     * a majority, but the leader never commits them ({@code RequestTable.add}, line 88).
      */
     @Test
-    void what_is_acknowledged_beyond_the_leaders_log_is_never_committed() {
+    void acknowledgement_beyond_the_leaders_log_prevents_the_commit() {
         RequestTable<String> requests = new RequestTable<>();
         requests.create(1, "A", new CompletableFuture<>(), () -> 2);
         assertThat(requests.add(2, "B", () -> 2)).isFalse();
@@ -116,18 +117,19 @@ class JGroupsStepsTest {
     }
 
     /**
-     * A follower whose last entries are not those of a new leader deletes all of their term that it does not know to be committed
-     * ({@code RaftImpl.handleAppendEntriesRequest}, line 79), with some that it has acknowledged and that are.
+     * If its last entries conflict with a new leader's, a follower deletes all entries of that term that it does not
+     * know to be committed ({@code RaftImpl.handleAppendEntriesRequest}, line 79). These can include committed entries
+     * that it has acknowledged.
      */
     @Test
     @OnMachine
-    void a_follower_deletes_what_it_has_acknowledged() throws Exception {
+    void follower_deletes_acknowledged_entries() throws Exception {
         RAFT follower = start("B", new Counter()).raft();
         Address leader = UUID.randomUUID();
         follower.currentTerm(1);
         assertThat(append(follower, leader, 4, 1, 0).index()).isEqualTo(4);
         append(follower, leader, 1, 1, 4);
-        follower.currentTerm(2); // somebody who has the first four entries leads, and another fifth one
+        follower.currentTerm(2); // the new leader has the first four entries and a different fifth
         append(follower, leader, 1, 2, 5);
         assertThat(follower.log().lastAppended()).isEqualTo(3);
     }
@@ -141,12 +143,12 @@ class JGroupsStepsTest {
     }
 
     /**
-     * Each vote that nobody answers raises the term of a node. Then it ignores whoever leads in a lower one, who is never told
-     * ({@code RAFT.handleUpRequest}, line 802). The leader counts on it nevertheless.
+     * Every unanswered election raises a node's term. The node then ignores a leader with a lower term without
+     * informing it ({@code RAFT.handleUpRequest}, line 802). The leader still counts on the node.
      */
     @Test
     @OnMachine
-    void who_is_in_a_later_term_than_the_leader_stays_behind_for_ever() throws Exception {
+    void node_with_a_higher_term_than_the_leader_never_catches_up() throws Exception {
         FileBasedLog log = new FileBasedLog();
         log.init(LOGS + "/C.log", Map.of());
         log.currentTerm(9);
@@ -163,10 +165,12 @@ class JGroupsStepsTest {
         assertThatThrownBy(() -> change(leader)).isInstanceOf(TimeoutException.class);
     }
 
-    /** A leader sends what somebody lacks only after a second in which nobody asked it for anything ({@code RAFT.processQueue}, line 838). */
+    /**
+     * A leader resends missing entries only after a full second without requests ({@code RAFT.processQueue}, line 838).
+     */
     @Test
     @OnMachine
-    void who_comes_late_stays_behind_while_others_write() throws Exception {
+    void lagging_follower_does_not_catch_up_while_clients_write() throws Exception {
         RaftHandle leader = start("A", new Counter());
         start("B", new Counter());
         Thread.sleep(2_000);
@@ -182,12 +186,12 @@ class JGroupsStepsTest {
     }
 
     /**
-     * A query has a leader commit all that it has, whoever else has it, and answer at once, whoever else leads by now ({@code RAFT.process},
-     * line 960).
+     * A query makes the leader commit its whole log without a majority. The leader also responds without confirming
+     * that it is still the leader ({@code RAFT.process}, line 960).
      */
     @Test
     @OnMachine
-    void a_query_commits_what_the_leader_alone_has() throws Exception {
+    void query_commits_entries_that_only_the_leader_has() throws Exception {
         RaftHandle leader = start("A", counter);
         RaftHandle follower = start("B", new Counter());
         Thread.sleep(2_000);
@@ -203,8 +207,9 @@ class JGroupsStepsTest {
     }
 
     /**
-     * A leader commits entries of earlier terms as soon as a majority has them ({@code Leader.handleAppendEntriesResponse}, line 64). Whoever has
-     * one of a later term can still be elected, and has another entry in that place: figure 8 of the paper on Raft.
+     * A leader commits entries of earlier terms as soon as a majority holds them ({@code
+     * Leader.handleAppendEntriesResponse}, line 64). A node with a higher-term entry at that index can still win an
+     * election, as in figure 8 of the Raft paper.
      */
     @Test
     @OnMachine
@@ -223,7 +228,7 @@ class JGroupsStepsTest {
         assertThat(follower.log().get(1).term()).isEqualTo(1);
     }
 
-    /** Leaves a node with one entry, and a later term that it has heard of. */
+    /** Prepares a node's log with one entry of {@code entryTerm}, and sets its current term to {@code term}. */
     private static void write(String name, long entryTerm, long term) throws Exception {
         FileBasedLog log = new FileBasedLog();
         log.init(LOGS + "/" + name + ".log", Map.of());

@@ -12,9 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Three jgroups-raft nodes with the library's own threads, connections and log files, under faults. With {@code -Djgroups=released} one seed of
- * twenty shows a bug that {@link JGroupsStepsTest} has; usually those are repaired. With {@code -Djgroups=views} the bug of JGroups is left in that
- * {@link ViewsInOrder} repairs.
+ * Runs three jgroups-raft nodes under faults, with the library's own threads, connections and log files. By default,
+ * the bugs in {@link JGroupsStepsTest} are fixed. With {@code -Djgroups=released}, about one seed in twenty hits one of
+ * them. {@code -Djgroups=views} keeps the JGroups bug that {@link ViewsInOrder} fixes.
  */
 @Tag("live")
 class JGroupsTest {
@@ -23,7 +23,7 @@ class JGroupsTest {
     private static final String RELEASED_VIEWS = "pbcast.GMS";
     private static final String[] HOSTS = {"raft1", "raft2", "raft3"};
 
-    /** Power failures after which one node of three has not come back, if the library keeps its votes. */
+    /** If all nodes still restart after this many power failures, the test concludes that votes are durable. */
     private static final int POWER_FAILURES_MAX = 20;
 
     private static List<Machine> start(Sim sim, String raft, String views) {
@@ -39,7 +39,7 @@ class JGroupsTest {
     }
 
     @SimTest(seeds = 2)
-    void what_is_committed_stays_and_replicas_agree_while_there_is_power(Sim sim) {
+    void committed_entries_survive_and_replicas_agree_without_power_failures(Sim sim) {
         String left = System.getProperty("jgroups", "");
         start(
                 sim,
@@ -60,11 +60,12 @@ class JGroupsTest {
     }
 
     /**
-     * A node writes down for whom it voted, and answers without a sync ({@code MetadataStorage.setVotedFor} of 1.1.4). After a power failure the
-     * file may be as long as it was, with zeros in place of the vote: then the node ends with an EOFException whenever it is started.
+     * A node writes its vote and responds without syncing it ({@code MetadataStorage.setVotedFor} in 1.1.4). After a
+     * power failure, the file can keep its length but contain zeros instead of the vote. The node then fails with an
+     * EOFException on every start.
      */
     @SimTest(seeds = 1)
-    void who_loses_power_after_a_vote_may_never_start_again(Sim sim) {
+    void power_failure_after_a_vote_can_prevent_every_restart(Sim sim) {
         sim.diskModel(DiskModel.STRICT);
         List<String> refusals = new ArrayList<>();
         List<Machine> machines = start(sim, RELEASED, RELEASED_VIEWS);

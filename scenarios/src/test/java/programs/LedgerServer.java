@@ -10,25 +10,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** Keeps a list of texts, to which {@code add TEXT} adds one. Each is in a file before it is acknowledged. */
+/** Keeps a list of texts. {@code add TEXT} appends a text, which is synced to a file before it is acknowledged. */
 public final class LedgerServer {
     private static final int HEADER_BYTES = 12;
 
     private final FileChannel file;
 
-    /** All that is in the file. Guarded by this. */
+    /** All texts in the file. Guarded by this. */
     private final List<String> texts = new ArrayList<>();
 
     private final Object disk = new Object();
 
-    /** How many of the texts are on the disk for certain. Guarded by {@link #disk}. */
+    /** The number of texts that are known to be durable. Guarded by {@link #disk}. */
     private int durable;
 
     private LedgerServer(Path path) throws IOException {
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         ByteBuffer all = ByteBuffer.allocate((int) file.size());
         while (all.hasRemaining() && file.read(all) >= 0) {
-            // until all of it is there
+            // read the whole file
         }
         all.flip();
         int end = 0;
@@ -36,9 +36,9 @@ public final class LedgerServer {
             texts.add(new String(text, StandardCharsets.UTF_8));
             end = all.position();
         }
-        file.truncate(end); // what a crash has torn
+        file.truncate(end); // drop a record that a crash has torn
         file.position(end);
-        settle(texts.size()); // what was read may not be on the disk
+        settle(texts.size()); // the data just read may not be durable yet
         System.out.println("begins with " + texts.size());
     }
 
@@ -82,13 +82,13 @@ public final class LedgerServer {
                 file.write(entry);
             }
         } catch (IOException e) {
-            halt(e); // before another thread writes behind a torn entry
+            halt(e); // before another thread appends after a torn entry
         }
     }
 
     private List<String> list() {
         List<String> all = copy();
-        settle(all.size()); // or a crash would take back what somebody has seen
+        settle(all.size()); // otherwise a crash could lose a text that a client has seen
         return all;
     }
 
@@ -96,7 +96,7 @@ public final class LedgerServer {
         return List.copyOf(texts);
     }
 
-    /** Returns once the first texts are on the disk. One thread sees to it for all that wait. */
+    /** Returns once the first {@code count} texts are durable. One thread syncs for all waiting threads. */
     private void settle(int count) {
         synchronized (disk) {
             if (durable < count) {
@@ -104,14 +104,14 @@ public final class LedgerServer {
                 try {
                     file.force(false);
                 } catch (IOException e) {
-                    halt(e); // before another thread tries again, and is told that all is well
+                    halt(e); // before another thread retries the sync, which could falsely succeed
                 }
                 durable = written;
             }
         }
     }
 
-    /** Nobody knows now what is on the disk; the next process reads it. */
+    /** Halts the process, because the disk's contents are now unknown. The next process recovers from the file. */
     private static void halt(IOException e) {
         System.out.println("disk: " + e);
         Runtime.getRuntime().halt(1);

@@ -7,12 +7,12 @@ import dev.ariadne.sim.nemesis.FaultLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
-/** A server with a thread for each connection and a write-ahead file, under faults of every kind that it is made for. */
+/** Runs a thread-per-connection server with a write-ahead log under all faults that it is designed to tolerate. */
 class LedgerTest {
     private static final long FAULTS_NANOS = 3_000_000_000L;
 
     @SimTest(seeds = 3)
-    void what_was_acknowledged_stays(Sim sim) {
+    void acknowledged_additions_survive(Sim sim) {
         run(sim);
     }
 

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
-/** Answers each line with some lines and an empty one. Every connection has a thread. */
+/** A thread-per-connection server that responds to each line with several lines, terminated by an empty line. */
 final class LineServer {
     private LineServer() {}
 

@@ -7,13 +7,13 @@ import dev.ariadne.sim.nemesis.FaultLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
-/** Three MicroRaft nodes with the library's own threads, under faults. */
+/** Runs three MicroRaft nodes under faults, with the library's own threads. */
 @Tag("live")
 class MicroRaftTest {
     private static final long FAULTS_NANOS = 15_000_000_000L;
 
     @SimTest(seeds = 2)
-    void what_is_committed_stays_and_replicas_agree(Sim sim) {
+    void committed_entries_survive_and_replicas_agree(Sim sim) {
         String[] hosts = {"raft1", "raft2", "raft3"};
         for (String host : hosts) {
             sim.machine(host).main(RaftServer.class.getName(), host, "/log", hosts[0], hosts[1], hosts[2]);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** MicroRaft's own models as bytes: each object by its class and its fields, whatever they are. */
+/** Serializes MicroRaft's model objects by reflection, as a class name followed by all fields. */
 final class RaftBytes {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 

@@ -12,14 +12,16 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Reads and writes a {@link RaftMap}, one call after the other and none twice. It stays with the replica that last answered, and
- * sometimes even with one that did not. Many have less patience than the replicas need for an election, or nobody would ask a leader that
- * was deposed and does not know it.
+ * A client that reads and writes a {@link RaftMap} sequentially and never retries a call. It keeps using the replica
+ * that last responded, and sometimes one that did not. Many clients time out faster than an election completes.
+ * Otherwise no client would ever reach a deposed leader that still considers itself the leader.
  */
 final class RaftClient implements Booted {
     private static final int KEYS = 2;
 
-    /** How long a key is in use, so that what was left open there does not burden the check of the whole history. */
+    /**
+     * The time for which a key is used, so that its indeterminate operations do not slow down the rest of the check.
+     */
     private static final long KEY_NANOS = 5_000_000_000L;
 
     private static final long PATIENCE_MIN_NANOS = 50_000_000;
@@ -29,27 +31,27 @@ final class RaftClient implements Booted {
     private final Draws draws;
     private final Recorder recorder;
 
-    /** The time that all clients share. */
+    /** The clock that all clients share. */
     private final LongSupplier time;
 
     private final int replicas;
     private final long patience;
     private final long pause;
 
-    /** By key, the text that it last saw there. */
+    /** The value that this client last saw for each key. */
     private final TreeMap<String, String> seen = new TreeMap<>();
 
     private int server;
 
-    /** The number of the call under way, which it has in the history too; -1 if there is none. */
+    /** The history ID of the call in flight, or -1 if there is none. */
     private int open = -1;
 
     private long texts;
 
-    /** When the last call began that was answered, perhaps after it was given up; -1 if none was. */
+    /** The latest start time of a call that succeeded, even if after its timeout, or -1 if no call has succeeded. */
     private long answered = -1;
 
-    /** A call that is open for ever ends a client of the history, and another one goes on. */
+    /** The client's process ID in the history. It changes after an indeterminate call, which stays open permanently. */
     private long name;
 
     RaftClient(Host host, Recorder recorder, LongSupplier time, int replicas) {
@@ -69,7 +71,7 @@ final class RaftClient implements Booted {
         host.after(draws.nextLong(1_000_000_000), this::ask);
     }
 
-    /** Whether a call was answered that began at a moment or later. */
+    /** Returns whether a call that started at or after the given time has succeeded. */
     boolean isAnsweredSince(long nanos) {
         return answered >= nanos;
     }
@@ -103,10 +105,10 @@ final class RaftClient implements Booted {
     private void giveUp(int next) {
         name += 1_000;
         server = next;
-        goOn();
+        scheduleNext();
     }
 
-    private void goOn() {
+    private void scheduleNext() {
         open = -1;
         host.after(1 + draws.nextLong(2 * pause), this::ask);
     }
@@ -126,12 +128,12 @@ final class RaftClient implements Booted {
         switch ((String) answer.get(1)) {
             case "ok" -> {
                 succeeded(answer.get(2));
-                goOn();
+                scheduleNext();
             }
             case "refused" -> {
                 recorder.complete(open, Outcome.FAIL, null, time.getAsLong());
                 server = next;
-                goOn();
+                scheduleNext();
             }
             default -> giveUp(next);
         }

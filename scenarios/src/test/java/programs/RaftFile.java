@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/** Keeps what a MicroRaft node must not forget in one file, as the sequence of all calls. What is read is always a prefix of them. */
+/**
+ * Stores a MicroRaft node's persistent state in one file, as a log of all store calls. Recovery reads a prefix of it.
+ */
 final class RaftFile implements RaftStore {
     private static final int HEADER_BYTES = 12;
 
@@ -30,7 +32,7 @@ final class RaftFile implements RaftStore {
     private RaftTermPersistentState term;
     private final TreeMap<Long, LogEntry> log = new TreeMap<>();
 
-    /** By index, and then by their place. */
+    /** Keyed by snapshot index, then by chunk index. */
     private final TreeMap<Long, TreeMap<Integer, SnapshotChunk>> chunks = new TreeMap<>();
 
     RaftFile(String path) throws IOException {
@@ -42,7 +44,7 @@ final class RaftFile implements RaftStore {
         }
         file.setLength(end);
         file.seek(end);
-        flush(); // what was read may not be on the disk yet
+        flush(); // the data just read may not be durable yet
     }
 
     private byte[] next(long at) throws IOException {
@@ -95,7 +97,7 @@ final class RaftFile implements RaftStore {
         }
     }
 
-    /** What an earlier process has left; null if it promised nothing. */
+    /** Returns the state that an earlier process persisted, or null if it did not finish initializing. */
     RestoredRaftState restored() {
         return endpoint == null || members == null || term == null
                 ? null

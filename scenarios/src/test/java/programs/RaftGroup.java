@@ -13,11 +13,11 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * Nodes of MicroRaft 0.7, and what must hold of them whatever happens. Usually all three of its bugs that are known are repaired;
- * {@code -Dmicroraft=queries}, {@code acknowledgements} or {@code sqlite} leaves one of them in, and several words leave several.
+ * A group of MicroRaft 0.7 nodes with its invariants. By default, all three known bugs are fixed. {@code
+ * -Dmicroraft=queries}, {@code acknowledgements} or {@code sqlite} keeps that bug, and the words can be combined.
  */
 final class RaftGroup implements RaftReplica.Observer {
-    /** The bugs that are left. */
+    /** The bugs that are not fixed in this run. */
     private static final String BUGS = System.getProperty("microraft", "");
 
     static {
@@ -31,16 +31,16 @@ final class RaftGroup implements RaftReplica.Observer {
 
     private final Sim sim;
 
-    /** By index, what the first node applied that came so far. */
+    /** The first operation that any node applied at each index. */
     private final Map<Long, Object> applied = new HashMap<>();
 
-    /** By term, who led in it. */
+    /** The leader of each term. */
     private final Map<Integer, Integer> leaders = new HashMap<>();
 
-    /** By node, what it last was. */
+    /** The last reported role of each node. */
     private final Map<Integer, RaftRole> roles = new HashMap<>();
 
-    /** By node, what it cannot lose. */
+    /** The durable state of each node. */
     private final TreeMap<Integer, RaftSynced> synced = new TreeMap<>();
 
     private int leader;
@@ -62,12 +62,12 @@ final class RaftGroup implements RaftReplica.Observer {
         }
     }
 
-    /** Who was elected last; 0 if nobody ever was. */
+    /** Returns the most recently elected leader, or 0 if there has been none. */
     int leader() {
         return leader;
     }
 
-    /** Whether a node believes that it leads, as it may for a while after another one was elected. */
+    /** Returns whether a node considers itself the leader, as it may for a while after another node is elected. */
     boolean leads(int node) {
         return roles.get(node) == RaftRole.LEADER;
     }

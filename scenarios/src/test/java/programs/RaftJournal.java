@@ -20,16 +20,16 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /**
- * Keeps what a MicroRaft node must not forget in one file, as the sequence of all calls. What is read is always a prefix of them.
+ * Stores a MicroRaft node's persistent state in one file, as a log of all store calls. Recovery reads a prefix of it.
  */
 final class RaftJournal implements RaftStore {
     private static final int HEADER_BYTES = 12;
 
-    /** A file, whoever it belongs to. */
+    /** The file operations that the journal needs. */
     interface Bytes {
         long size() throws IOException;
 
-        /** Fills an array with what the file has from a position on. */
+        /** Fills the array from the given position in the file. */
         void read(long at, byte[] into) throws IOException;
 
         void write(long at, byte[] bytes) throws IOException;
@@ -44,7 +44,7 @@ final class RaftJournal implements RaftStore {
     private final Consumer<List<List<?>>> whenSynced;
     private long end;
 
-    /** Calls that may yet be lost. */
+    /** The calls that are not yet durable. */
     private List<List<?>> unsynced = new ArrayList<>();
 
     private RaftEndpointPersistentState endpoint;
@@ -52,10 +52,10 @@ final class RaftJournal implements RaftStore {
     private RaftTermPersistentState term;
     private final TreeMap<Long, LogEntry> log = new TreeMap<>();
 
-    /** By index, and then by their place. */
+    /** Keyed by snapshot index, then by chunk index. */
     private final TreeMap<Long, TreeMap<Integer, SnapshotChunk>> chunks = new TreeMap<>();
 
-    /** @param whenSynced hears what will not be lost any more, each call by its name and its argument */
+    /** @param whenSynced receives the calls that have become durable, each as its name and argument */
     RaftJournal(Bytes file, Consumer<List<List<?>>> whenSynced) throws IOException {
         this.file = file;
         this.whenSynced = whenSynced;
@@ -66,7 +66,7 @@ final class RaftJournal implements RaftStore {
             end += HEADER_BYTES + bytes.length;
         }
         file.cut(end);
-        flush(); // what was read may not be on the disk yet
+        flush(); // the data just read may not be durable yet
     }
 
     private byte[] next() throws IOException {
@@ -124,7 +124,7 @@ final class RaftJournal implements RaftStore {
         }
     }
 
-    /** What an earlier process has left; null if it promised nothing. */
+    /** Returns the state that an earlier process persisted, or null if it did not finish initializing. */
     RestoredRaftState restored() {
         return endpoint == null || members == null || term == null
                 ? null

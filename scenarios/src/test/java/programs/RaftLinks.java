@@ -16,13 +16,13 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 
-/** Carries MicroRaft's messages over sockets: one connection to each member, in order. What cannot be sent now is dropped. */
+/** A socket transport for MicroRaft with one ordered connection to each member. Drops messages that it cannot send. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 final class RaftLinks implements Transport {
     private static final int WAITING_MAX = 1_000;
     private static final int TIMEOUT_MILLIS = 500;
 
-    /** Which member a node is, by the name of its host. Has no fields that do not go over the wire. */
+    /** Identifies a member by its host name. All fields are serialized. */
     static final class Member implements RaftEndpoint {
         private String host;
 
@@ -59,7 +59,7 @@ final class RaftLinks implements Transport {
     private final int port;
     private final Map<Object, BlockingQueue<RaftMessage>> waiting = new HashMap<>();
 
-    /** The last connection of each member. */
+    /** The latest connection from each member. */
     private final Map<String, Incoming> incoming = new HashMap<>();
 
     RaftLinks(String self, int port, Iterable<RaftEndpoint> members) {
@@ -116,7 +116,7 @@ final class RaftLinks implements Transport {
         }
     }
 
-    /** Takes connections of the others. */
+    /** Starts accepting connections from the other members. */
     void receive(Consumer<RaftMessage> node) throws IOException {
         ServerSocket server = new ServerSocket(port);
         Thread accepting = new Thread(() -> accept(server, node), "links");
@@ -144,11 +144,11 @@ final class RaftLinks implements Transport {
                 node.accept((RaftMessage) RaftBytes.decode(message));
             }
         } catch (IOException | InterruptedException e) {
-            // the other one connects again
+            // the peer reconnects
         }
     }
 
-    /** Ends the connection that a member had before, so that nothing of it comes late. */
+    /** Closes a member's previous connection, so that none of its messages arrive after those of the new one. */
     private void replace(String member, Incoming fresh) throws IOException, InterruptedException {
         Incoming before;
         synchronized (incoming) {

@@ -9,11 +9,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Texts by key, replicated. An operation is a list: what to do, the key, and for {@code put} a text or for {@code cas} two. */
+/**
+ * A replicated map of strings. An operation is a list of its name, the key, and one value for {@code put} or two for
+ * {@code cas}.
+ */
 final class RaftMap implements StateMachine {
     private static final String NEW_TERM = "new term";
 
-    /** Hears what changes the map. */
+    /** Notified of every applied operation except reads. */
     interface Listener {
         void applied(long index, Object operation);
     }
@@ -51,7 +54,7 @@ final class RaftMap implements StateMachine {
     @Override
     public void takeSnapshot(long index, Consumer<Object> chunks) {
         texts.forEach((key, text) -> chunks.accept(new ArrayList<>(Arrays.asList(key, text))));
-        chunks.accept(new ArrayList<>()); // for there has to be one
+        chunks.accept(new ArrayList<>()); // a snapshot needs at least one chunk
     }
 
     @Override

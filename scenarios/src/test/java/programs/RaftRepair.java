@@ -11,27 +11,27 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Copies of two classes of MicroRaft 0.7 with what they lack, for a JVM that has not used MicroRaft yet. */
+/** Defines fixed versions of two MicroRaft 0.7 classes. Must run before the JVM loads the originals. */
 final class RaftRepair {
     private static final String STATE = "io/microraft/impl/state/";
     private static final String HANDLER = "io/microraft/impl/handler/";
 
     private RaftRepair() {}
 
-    /** A linearizable query is answered by heartbeats that were sent after it came. */
+    /** Makes a linearizable query wait for responses to heartbeats that were sent after it arrived. */
     static void ofQueries() {
-        replace("io.microraft.impl.state.CandidateState", STATE + "QueryState", EachQueryAsks::new);
+        replace("io.microraft.impl.state.CandidateState", STATE + "QueryState", NewRoundPerQuery::new);
     }
 
-    /** Only what was acknowledged in its own term counts for a leader. */
+    /** Makes a leader count only acknowledgements from its current term. */
     static void ofAcknowledgements() {
         replace(
                 "io.microraft.impl.handler.VoteResponseHandler",
                 HANDLER + "AppendEntriesSuccessResponseHandler",
-                NothingOfEarlierTerms::new);
+                IgnoreEarlierTerms::new);
     }
 
-    /** Defines a changed class beside another one of its package, before anybody asks for it. */
+    /** Defines a transformed class before it is first loaded. {@code beside} names another class in its package. */
     private static void replace(String beside, String name, Function<ClassVisitor, ClassVisitor> change) {
         ClassWriter changed = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         try (InputStream in = RaftRepair.class.getResourceAsStream("/" + name + ".class")) {
@@ -43,12 +43,12 @@ final class RaftRepair {
         }
     }
 
-    /** A query that joins others begins a round of heartbeats of its own, and no answer to an earlier one counts. */
-    private static final class EachQueryAsks extends ClassVisitor {
+    /** Starts a new heartbeat round whenever a query joins pending ones, and discards responses to earlier rounds. */
+    private static final class NewRoundPerQuery extends ClassVisitor {
         private static final String ADD = "addQuery";
         private static final String TYPE = "(JLjava/lang/Object;Lio/microraft/impl/util/OrderedFuture;)Z";
 
-        EachQueryAsks(ClassVisitor next) {
+        NewRoundPerQuery(ClassVisitor next) {
             super(Opcodes.ASM9, next);
         }
 
@@ -84,11 +84,11 @@ final class RaftRepair {
         }
     }
 
-    /** A leader leaves alone what was acknowledged to it in an earlier term. */
-    private static final class NothingOfEarlierTerms extends ClassVisitor {
+    /** Makes a leader ignore acknowledgements from earlier terms. */
+    private static final class IgnoreEarlierTerms extends ClassVisitor {
         private static final String RESPONSE = "io/microraft/model/message/AppendEntriesSuccessResponse";
 
-        NothingOfEarlierTerms(ClassVisitor next) {
+        IgnoreEarlierTerms(ClassVisitor next) {
             super(Opcodes.ASM9, next);
         }
 

@@ -35,23 +35,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A MicroRaft node as a process of the simulator. The thread that it wants is an actor, since it waits for the disk; what it sends and what it
- * has to do later goes through the loop. Its seeds cost a hundredth of those of whole machines.
+ * Runs a MicroRaft node as an event-driven simulated process. The node's thread is an actor, because it blocks on the
+ * disk. Its messages and timers go through the event loop. A seed costs about 1% of a seed on simulated machines.
  */
 final class RaftReplica implements Booted {
     private static final String FILE = "calls";
 
-    /** What a test learns of a node when it happens. */
+    /** Notifies a test of a node's events as they happen. */
     interface Observer {
         void reported(int node, RaftNodeReport report);
 
-        /** What the node has from now on whatever happens; after each start first all that it found. */
+        /** Reports store calls that have become durable. After each start, first reports all recovered calls. */
         void synced(int node, List<List<?>> calls);
 
         void applied(int node, long index, Object operation);
     }
 
-    /** Whether a store is believed that has a term in which the node gave no vote. MicroRaft's store for SQLite returns nothing then. */
+    /** How to restore a store whose last term has no vote. MicroRaft's SQLite store returns no state in that case. */
     enum Store {
         WHOLE,
         AS_SQLITE
@@ -61,10 +61,10 @@ final class RaftReplica implements Booted {
     private final RaftNode node;
     private final Consumer<Runnable> thread;
 
-    /** What the thread has yet to do before it waits. */
+    /** The tasks that the node's thread runs before it waits again. */
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
-    /** Does things on the loop when the thread has come so far. */
+    /** Runs an action on the event loop once the node's thread has reached the current point in simulated time. */
     private Consumer<Runnable> loop = Runnable::run;
 
     RaftReplica(Host host, Collection<RaftEndpoint> members, RaftConfig config, Store store, Observer observer)
@@ -99,7 +99,7 @@ final class RaftReplica implements Booted {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong is reported
+    @SuppressWarnings("FutureReturnValueIgnored") // failures are reported separately
     public void started() {
         thread.accept(node::start);
     }
@@ -216,8 +216,8 @@ final class RaftReplica implements Booted {
         });
     }
 
-    /** Does what a client asks for: a number, and then an operation. Answers with the number, an outcome, and what it says. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the client has its answer from what comes last
+    /** Serves a client request, which is an ID and an operation. Responds with the ID, an outcome and a value. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the last stage sends the response
     private void serve(int client, List<?> request) {
         Object operation = request.get(1);
         CompletableFuture<?> result = RaftMap.isRead(operation)

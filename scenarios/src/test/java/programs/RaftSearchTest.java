@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
-/** MicroRaft under random faults, with nothing in it that knows of its bugs; {@link RaftGroup} says how to leave one in. */
+/**
+ * Runs MicroRaft under random faults that do not target its known bugs. {@link RaftGroup} explains how to keep a bug.
+ */
 @Tag("live")
 class RaftSearchTest {
     private static final int CLIENTS = 12;
@@ -28,7 +30,7 @@ class RaftSearchTest {
     private static final Duration COMEBACKS = Duration.ofSeconds(60);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** What a member of such a group has to live with. Its disk works, and connections are as those of TCP. */
+    /** The faults that a member must tolerate. Its disk does not fail, and connections behave like TCP. */
     private static final FaultKind[] KINDS = {
         FaultKind.CRASH,
         FaultKind.CRASH_IN_CALL,
@@ -52,14 +54,14 @@ class RaftSearchTest {
     private final List<RaftClient> clients = new ArrayList<>();
 
     @SimTest(seeds = 4)
-    void what_is_committed_stays_and_answers_are_in_order(Sim sim) {
-        play(sim, FaultLimits.upTo(FAULTS).only(KINDS));
+    void committed_entries_survive_and_the_history_is_linearizable(Sim sim) {
+        run(sim, FaultLimits.upTo(FAULTS).only(KINDS));
     }
 
-    /** Nobody crashes, and nothing is lost: what is sent arrives, if only late. */
+    /** No node crashes and no message is lost, but messages can be delayed. */
     @SimTest(seeds = 4)
-    void answers_are_in_order_while_connections_hang(Sim sim) {
-        play(
+    void history_is_linearizable_while_connections_hang(Sim sim) {
+        run(
                 sim,
                 FaultLimits.upTo(FAULTS)
                         .only(FaultKind.LATE_START, FaultKind.HANG)
@@ -67,9 +69,9 @@ class RaftSearchTest {
                         .allAtOnce());
     }
 
-    /** Who led leads again, and hears what it was answered the first time. */
+    /** A former leader is re-elected, and then receives responses from its first term. */
     @SimTest(seeds = 2)
-    void what_is_committed_stays_while_old_leaders_come_back(Sim sim) {
+    void committed_entries_survive_when_former_leaders_are_re_elected(Sim sim) {
         int replicas = 5;
         RaftGroup group = start(sim, replicas);
         Comeback comeback =
@@ -82,7 +84,7 @@ class RaftSearchTest {
         end(sim);
     }
 
-    private void play(Sim sim, FaultLimits faults) {
+    private void run(Sim sim, FaultLimits faults) {
         int replicas = sim.pick("replicas", 1, 3) == 1 ? 5 : 3;
         start(sim, replicas);
         sim.faults(faults.withOrder().withTargets(List.of("leader")));
@@ -111,7 +113,7 @@ class RaftSearchTest {
                 clients.add(new RaftClient(host, recorder, sim.world()::now, replicas));
                 return clients.get(clients.size() - 1);
             });
-            sim.supervisor().spare(10 + id); // or who hangs would not be asked either
+            sim.supervisor().spare(10 + id); // otherwise a hang would also keep clients from reaching the hanging node
         }
     }
 

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** A list of texts, replicated by MicroRaft. {@code add TEXT} adds one, and whatever else shows what this replica has. */
+/**
+ * A list of texts replicated by MicroRaft. {@code add TEXT} appends a text, and any other request returns this
+ * replica's list.
+ */
 public final class RaftServer {
     private static final int CLIENTS = 4000;
     private static final int MEMBERS = 5000;
@@ -103,7 +106,7 @@ public final class RaftServer {
         }
     }
 
-    /** Arguments: this host, its file, and the hosts of all members. */
+    /** Arguments: this host, its log file, and the hosts of all members. */
     public static void main(String[] arguments) throws Exception {
         List<String> hosts = List.of(arguments).subList(2, arguments.length);
         RaftServer server = new RaftServer(arguments[0], arguments[1], hosts);

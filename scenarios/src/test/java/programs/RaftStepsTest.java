@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Two bugs of MicroRaft 0.7, step by step; {@link RaftGroup} says how to leave one in. */
+/** Step-by-step reproductions of two MicroRaft 0.7 bugs. {@link RaftGroup} explains how to keep a bug. */
 class RaftStepsTest {
     private static final int CLIENT = 99;
     private static final String KEY = "k";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** So many times a leader is deposed until there is one of whom the steps can go on. */
+    /** The maximum number of attempts to get the required leader elected, or to complete a write. */
     private static final int TRIES = 30;
 
-    /** More than there are elections before the old leader leads again, each of which makes an entry too. */
+    /** More than the number of elections before the old leader is re-elected, each of which also appends an entry. */
     private static final int WRITES = 40;
 
-    /** Whether a leader that was deposed is asked in time depends on when it next looks at its heartbeats. */
+    /** Several rounds are needed, because a deposed leader may step down before the query arrives. */
     private static final int ROUNDS = 5;
 
-    /** By its number, how a call ended: an outcome and what it says. */
+    /** The outcome and value of each call, by call ID. */
     private final TreeMap<Integer, List<?>> answers = new TreeMap<>();
 
     private Sim sim;
@@ -41,7 +41,8 @@ class RaftStepsTest {
                 .setLeaderHeartbeatTimeoutSecs(2)
                 .build();
         group = new RaftGroup(sim, size, config);
-        for (int node : nodes) { // at moments of their own, or all would look after their leader at once
+        for (int node :
+                nodes) { // Stagger the starts, or all nodes would check their leader's heartbeats at the same time.
             sim.supervisor().crash(node, Crash.PROCESS_KILL);
             sim.after(
                     Duration.ofMillis(1_000L * node / size),
@@ -54,9 +55,9 @@ class RaftStepsTest {
         sim.always("a leader", sim.runUntil(() -> group.leader() != 0, PATIENCE), () -> "none");
     }
 
-    /** What a follower acknowledged in one term counts in a later one, when its log no longer has it. */
+    /** The bug: a follower's acknowledgement counts in a later term, when its log no longer has those entries. */
     @SimTest(seeds = 2)
-    void an_acknowledgement_counts_in_its_term_alone(Sim sim) {
+    void an_acknowledgement_counts_only_in_its_own_term(Sim sim) {
         start(sim, 5);
         int old = group.leader();
         List<Integer> others = without(nodes, old);
@@ -84,15 +85,15 @@ class RaftStepsTest {
         sim.network().cut(old, friend);
         sim.network().unclog(friend, old);
         sim.runFor(Duration.ofMillis(10));
-        for (int write = 0; write < 2 * WRITES; write++) { // until its log is as long as what was acknowledged
+        for (int write = 0; write < 2 * WRITES; write++) { // until its log reaches the stale acknowledged index
             ask(old, "put", KEY, "on two of five");
             sim.runFor(Duration.ofMillis(20));
         }
     }
 
-    /** A query that joins others is answered by what was sent for them, before it came. */
+    /** The bug: a query that joins pending ones is confirmed by heartbeats that were sent before it arrived. */
     @SimTest(seeds = 2)
-    void a_read_shows_what_was_written_before_it(Sim sim) {
+    void a_read_observes_all_earlier_writes(Sim sim) {
         start(sim, 3);
         for (int tries = 0; tries < ROUNDS; tries++) {
             String before = "before " + tries;
@@ -135,7 +136,7 @@ class RaftStepsTest {
         return calls;
     }
 
-    /** Has whoever leads write a text. */
+    /** Writes a value through the current leader. */
     private void write(String text) {
         boolean isDone = false;
         for (int tries = 0; tries < TRIES && !isDone; tries++) {

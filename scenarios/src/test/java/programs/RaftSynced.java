@@ -5,11 +5,11 @@ import io.microraft.model.log.SnapshotChunk;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What a replica has on its disk for good, by the calls of its {@link RaftJournal} that were synced. */
+/** A replica's durable log, reconstructed from the synced calls of its {@link RaftJournal}. */
 final class RaftSynced {
     private final TreeMap<Long, Object> log = new TreeMap<>();
 
-    /** All up to here is in a snapshot. */
+    /** The highest index that a snapshot covers. */
     private long snapshot;
 
     void take(List<?> call) {
@@ -19,7 +19,7 @@ final class RaftSynced {
             case "chunk" -> snapshot = Math.max(snapshot, ((SnapshotChunk) what).getIndex());
             case "from" -> log.tailMap((Long) what, true).clear();
             default -> {
-                // nothing of which an entry depends
+                // the other calls do not affect which entries are durable
             }
         }
     }

@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Gives out numbers over HTTP, none of them twice. A file says up to where they may have been given out. */
+/** Issues unique numbers over HTTP. A file records the upper bound of the numbers that may have been issued. */
 public final class TicketServer {
     private static final int RESERVED = 1_000;
 
@@ -44,7 +44,7 @@ public final class TicketServer {
         next = end;
     }
 
-    /** Takes so many numbers, and returns the first of them. */
+    /** Allocates the given count of consecutive numbers, and returns the first. */
     private synchronized long take(int count) throws IOException {
         if (next + count > end) {
             reserve(next + count + RESERVED);

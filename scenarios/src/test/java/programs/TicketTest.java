@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
-/** A service on Netty, under faults. */
+/** Runs a Netty service under faults. */
 @Tag("live")
 class TicketTest {
     private static final int CLIENTS = 3;
@@ -27,7 +27,7 @@ class TicketTest {
     private boolean isHealed;
 
     @SimTest(seeds = 3)
-    void no_number_is_given_out_twice(Sim sim) {
+    void no_number_is_issued_twice(Sim sim) {
         sim.machine("server").main(TicketServer.class.getName(), "8080", "/next");
         sim.faults(FaultLimits.upTo(FAULTS_NANOS)
                 .only(

@@ -6,8 +6,8 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.Digest;
 
 /**
- * The membership of JGroups 5.4.11, without a bug of it: who joins passes its first view to the other protocols after it has let go of the lock, so
- * newer ones may get there first.
+ * The GMS protocol of JGroups 5.4.11 with one bug fixed. A joining member passes its first view to the other protocols
+ * after releasing the lock, so newer views can overtake it.
  */
 public final class ViewsInOrder extends GMS {
     static {
