@@ -5,16 +5,16 @@ import dev.ariadne.scenarios.live.LoadGenerator.Load;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Clients of a store that each wait for an answer before they ask again. */
+/** Closed-loop benchmark clients: each waits for a response before it sends its next request. */
 interface BenchClients extends Closeable {
-    /** After so long without any answer a run fails. */
+    /** A run fails if no response arrives for this long. */
     int SILENCE_SECONDS_MAX = 20;
 
-    /** Connects clients that all do the same operation. */
+    /** Creates connected clients that all perform the same operation. */
     interface Operation {
         BenchClients connect(Address leader, int clients) throws IOException;
     }
 
-    /** Lets them work for so long, and waits for their last answers. */
+    /** Runs the clients for the given time, then waits for their outstanding responses. */
     Load run(long nanos) throws IOException, InterruptedException;
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A store of three processes that runs and can be measured. */
+/** A running three-node store under benchmark, with one process per node. */
 interface BenchedStore extends Closeable {
     int NODES = 3;
     int KEYS = 1_000;
@@ -24,15 +24,15 @@ interface BenchedStore extends Closeable {
 
     String name();
 
-    /** Where its leader serves clients; nothing while there is none. */
+    /** Returns the leader's client address, or empty if there is no leader. */
     Optional<Address> leader() throws IOException, InterruptedException;
 
     List<Long> pids();
 
-    /** What can be asked of it, by name, in the order in which it is measured: puts come first. */
+    /** Returns the supported operations by name, in measurement order. Puts come first. */
     Map<String, Operation> operations();
 
-    /** Waits for a leader. */
+    /** Waits for a leader and returns its client address. */
     default Address awaitLeader(Duration max) throws IOException, InterruptedException {
         long start = System.nanoTime();
         Optional<Address> leader = leader();
@@ -46,9 +46,9 @@ interface BenchedStore extends Closeable {
         return leader.get();
     }
 
-    /** Our own, with the data in a directory below this one. */
+    /** Starts our store, accessed over HTTP, with its data in a subdirectory of {@code directory}. */
     static BenchedStore ariadne(Path directory, String nodeMain) throws IOException {
-        return ariadneAskedBy(
+        return ariadneWith(
                 directory,
                 nodeMain,
                 OURS,
@@ -61,9 +61,9 @@ interface BenchedStore extends Closeable {
                         http(StoreRequests.gets(KEYS, "?consistency=lease"))));
     }
 
-    /** The same with its own client for Java. */
+    /** Starts our store, accessed through its Java client. */
     static BenchedStore ariadneFromJava(Path directory, String nodeMain) throws IOException {
-        return ariadneAskedBy(
+        return ariadneWith(
                 directory,
                 nodeMain,
                 OUR_JAVA,
@@ -74,7 +74,7 @@ interface BenchedStore extends Closeable {
                         JavaClient.calls(StoreRequests.javaGets(KEYS))));
     }
 
-    private static BenchedStore ariadneAskedBy(
+    private static BenchedStore ariadneWith(
             Path directory, String nodeMain, String name, Map<String, Operation> operations) throws IOException {
         LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, ServerJvm.OPTIONS);
         cluster.startAll();
@@ -106,21 +106,19 @@ interface BenchedStore extends Closeable {
         };
     }
 
-    /** The one on the path, with its defaults, through its gateway of JSON. */
+    /** Starts the etcd on the PATH with its default settings, accessed through its JSON gateway. */
     static BenchedStore etcd(Path directory) throws IOException {
-        return etcdAskedBy(
-                directory, "etcd JSON", http(StoreRequests.etcdPuts(KEYS)), http(StoreRequests.etcdGets(KEYS)));
+        return etcdWith(directory, "etcd JSON", http(StoreRequests.etcdPuts(KEYS)), http(StoreRequests.etcdGets(KEYS)));
     }
 
-    /** The same over gRPC, with clients that cost as little as those of our own store. */
+    /** Starts etcd, accessed over gRPC by the same lightweight load generator that measures our store. */
     static BenchedStore etcdOverGrpc(Path directory) throws IOException {
-        return etcdAskedBy(
-                directory, ETCD_GRPC, grpc(StoreRequests.grpcPuts(KEYS)), grpc(StoreRequests.grpcGets(KEYS)));
+        return etcdWith(directory, ETCD_GRPC, grpc(StoreRequests.grpcPuts(KEYS)), grpc(StoreRequests.grpcGets(KEYS)));
     }
 
-    /** The same over gRPC, with its own client for Java. */
+    /** Starts etcd, accessed over gRPC through jetcd, its Java client. */
     static BenchedStore etcdThrough(Jetcd jetcd, Path directory) throws IOException {
-        return etcdAskedBy(
+        return etcdWith(
                 directory,
                 JETCD,
                 jetcd.calls("put", StoreRequests.jetcdPuts(KEYS)),
@@ -135,8 +133,7 @@ interface BenchedStore extends Closeable {
         return (leader, clients) -> new LoadGenerator(leader, clients, requests, GrpcDialect::new);
     }
 
-    private static BenchedStore etcdAskedBy(Path directory, String name, Operation put, Operation get)
-            throws IOException {
+    private static BenchedStore etcdWith(Path directory, String name, Operation put, Operation get) throws IOException {
         EtcdCluster cluster = new EtcdCluster(directory.resolve(name));
         return new BenchedStore() {
             @Override

@@ -17,27 +17,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The addresses of a cluster and of those who may join it, and who is a member, kept beside its data: nodes belong to the addresses
- * they first had.
+ * The addresses and membership of a cluster and of its spare nodes. The file is stored next to the data, because a node
+ * must keep the addresses that it first had.
  *
- * @param first how many members the cluster began with, whose ids are 1 to that
- * @param places of the nodes with the ids 1, 2, …
+ * @param first the initial number of members, which have the IDs 1 to {@code first}
+ * @param places the addresses and state of each node, in ID order
  */
 record ClusterFile(int first, List<Place> places) {
-    /** What a node is. */
+    /** A node's membership state. */
     enum State {
-        /** One of the first members, with the disk it began with. */
+        /** An initial member that still has its original disk. */
         FIRST,
         /** A member that joined later. */
         JOINED,
-        /** No member. */
+        /** Not a member. */
         FREE
     }
 
-    /** Where one node listens for the others, where for clients, and what it is. */
+    /** A node's peer address, client address and membership state. */
     record Place(Address peers, Address clients, State state) {}
 
-    /** So many nodes a cluster may begin with, and so many more may join it; as in the simulation. */
+    /** The maximum initial size. This limit and {@link #SPARES} match those of the simulation. */
     static final int FIRST_MAX = 7;
 
     static final int SPARES = 4;
@@ -46,12 +46,12 @@ record ClusterFile(int first, List<Place> places) {
 
     private static final String NAME = "cluster";
 
-    /** How the file begins. */
+    /** The prefix of the file's first line. */
     private static final String FIRST = "first ";
 
     /**
-     * Below those that systems give to outgoing connections, so that nobody takes the port of a node that is down; Linux begins
-     * at 32768.
+     * Ports are chosen below the ephemeral range (from 32768 on Linux), so that an outgoing connection cannot take the
+     * port of a node that is down.
      */
     private static final int PORT_MIN = 12_000;
 
@@ -62,10 +62,10 @@ record ClusterFile(int first, List<Place> places) {
     }
 
     /**
-     * Reads the addresses in the directory, or chooses free ones and writes them there.
+     * Reads the file in the directory, or creates it with free ports.
      *
-     * @param named whether nodes are to know each other by name, so that each can be told where it finds each other one
-     * @throws IllegalArgumentException if the directory holds a cluster that began with another size
+     * @param named whether nodes address each other by host name, so that each node can resolve its peers differently
+     * @throws IllegalArgumentException if the directory holds a cluster with a different initial size
      */
     static ClusterFile readOrCreate(Path directory, int nodes, boolean named, RandomGenerator random)
             throws IOException {
@@ -104,7 +104,7 @@ record ClusterFile(int first, List<Place> places) {
         return new ClusterFile(Integer.parseInt(lines.get(0).substring(FIRST.length())), places);
     }
 
-    /** These addresses, node {@code id} being in another state, which is on disk when this returns. */
+    /** Returns a copy in which node {@code id} has the given state, and writes that copy to the directory. */
     ClusterFile with(int id, State state, Path directory) throws IOException {
         List<Place> changed = new ArrayList<>(places);
         Place place = places.get(id - 1);
@@ -130,7 +130,7 @@ record ClusterFile(int first, List<Place> places) {
         return places.get(id - 1);
     }
 
-    /** The ids of the members, in ascending order. */
+    /** Returns the IDs of the members, in ascending order. */
     List<Integer> members() {
         return IntStream.rangeClosed(1, places.size())
                 .filter(id -> place(id).state() != State.FREE)
@@ -138,7 +138,7 @@ record ClusterFile(int first, List<Place> places) {
                 .toList();
     }
 
-    /** What a node is called among nodes that know each other by name. */
+    /** Returns a node's host name, for clusters whose nodes address each other by name. */
     static String name(int id) {
         return "node-" + id;
     }

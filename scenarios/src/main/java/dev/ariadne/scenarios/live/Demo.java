@@ -31,15 +31,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * A real cluster to play with: clients write and read all the time, what they see is judged as it happens, and who watches may kill,
- * pause, cut off, add and remove nodes. Thread-safe.
+ * An interactive demo on a real cluster. Clients write and read continuously, and their history is checked as it grows.
+ * The user can kill, pause, partition, add and remove nodes. Thread-safe.
  */
 public final class Demo implements Closeable {
     private static final int CLIENTS = 8;
     private static final int SLOTS = 4;
     private static final long REST_MILLIS = 15;
 
-    /** Enough for half an hour, and not too much for the heap. */
+    /** The number of operations retained: enough for half an hour, and small enough for the heap. */
     private static final int KEPT_MAX = 500_000;
 
     private static final long SAMPLE_MILLIS = 500;
@@ -60,28 +60,28 @@ public final class Demo implements Closeable {
     private final List<Consumer<DemoSample>> watchers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(Demo::thread);
 
-    /** Who does what takes no time. */
-    private final ExecutorService hands = Executors.newSingleThreadExecutor(Demo::thread);
+    /** Runs the fault commands, which complete quickly. */
+    private final ExecutorService faultExecutor = Executors.newSingleThreadExecutor(Demo::thread);
 
-    /** Who changes the members, which may take until there is a majority again. */
-    private final ExecutorService office = Executors.newSingleThreadExecutor(Demo::thread);
+    /** Runs membership changes, which may block until a majority is available again. */
+    private final ExecutorService membershipExecutor = Executors.newSingleThreadExecutor(Demo::thread);
 
-    /** Guarded by itself; the newest last. */
+    /** Oldest first. Guarded by its own monitor. */
     private final List<DemoSample.Event> events = new ArrayList<>();
 
     private int eventsSoFar;
 
-    /** Of the last leader that was told; 0 before the first. Used by the sampler alone. */
+    /** The term of the last reported leader, or 0 before the first. Accessed only by the sampler thread. */
     private long leaderTerm;
 
-    /** The newest last. */
+    /** Oldest first. */
     private final Deque<DemoSample> past = new ConcurrentLinkedDeque<>();
 
     private volatile String caption = "";
     private final AtomicBoolean touring = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** One whose nodes are down. */
+    /** Creates a demo for a cluster whose nodes are not yet running. */
     public Demo(LiveCluster cluster) {
         this.cluster = cluster;
         nemesis = new LiveNemesis(cluster, log);
@@ -98,7 +98,7 @@ public final class Demo implements Closeable {
         return thread;
     }
 
-    /** Starts all; returns when there is a leader. */
+    /** Starts the nodes, waits for a leader, and starts the clients. */
     public void start() throws IOException, InterruptedException {
         cluster.startAll();
         long begin = System.nanoTime();
@@ -114,12 +114,12 @@ public final class Demo implements Closeable {
         var unused = sampler.scheduleWithFixedDelay(this::sample, 0, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Gets a sample twice a second from now on. */
+    /** Registers a watcher, which receives a sample twice per second. */
     void watch(Consumer<DemoSample> watcher) {
         watchers.add(watcher);
     }
 
-    /** The samples of the last minutes. */
+    /** Returns the samples of the last few minutes. */
     List<DemoSample> past() {
         return List.copyOf(past);
     }
@@ -129,11 +129,11 @@ public final class Demo implements Closeable {
     }
 
     /**
-     * Does what a line says: {@code kill N|all}, {@code restart N|all}, {@code pause N}, {@code resume N}, {@code cut N,…}, {@code
-     * heal}, {@code add}, {@code remove N}, {@code tour}.
+     * Executes a command: {@code kill N|all}, {@code restart N|all}, {@code pause N}, {@code resume N}, {@code cut
+     * N,…}, {@code heal}, {@code add}, {@code remove N} or {@code tour}.
      *
-     * @return what came of it, in a line
-     * @throws IllegalArgumentException if that makes no sense, or none now; says why
+     * @return a one-line result
+     * @throws IllegalArgumentException if the command is invalid or impossible in the current state
      */
     public String act(String line) throws InterruptedException {
         String[] words = line.strip().split(" +", -1);
@@ -141,11 +141,13 @@ public final class Demo implements Closeable {
         checkArgument(words.length <= 2, "'%s' has too many words; a command takes at most one argument", line);
         return switch (words[0]) {
             case "add" ->
-                await(office.submit(() -> "node " + nemesis.add() + " was added, and votes"), "adding a node");
+                await(
+                        membershipExecutor.submit(() -> "node " + nemesis.add() + " was added, and votes"),
+                        "adding a node");
             case "remove" -> remove(node(argument));
             case "tour" -> tour();
             case "kill", "restart", "pause", "resume", "cut", "heal" ->
-                await(hands.submit(() -> fault(words[0], argument)), line);
+                await(faultExecutor.submit(() -> fault(words[0], argument)), line);
             default ->
                 throw new IllegalArgumentException("'" + line
                         + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove or tour");
@@ -153,7 +155,7 @@ public final class Demo implements Closeable {
     }
 
     private String remove(int id) throws InterruptedException {
-        Future<String> done = office.submit(() -> {
+        Future<String> done = membershipExecutor.submit(() -> {
             nemesis.remove(id);
             return "node " + id + " was removed";
         });
@@ -170,7 +172,7 @@ public final class Demo implements Closeable {
         return "the tour begins";
     }
 
-    /** Returns when the tour that is under way is over, or the demo. */
+    /** Blocks until the running tour ends or the demo is closed. */
     public void awaitTour() throws InterruptedException {
         boolean over = false;
         while (touring.get() && !over) {
@@ -178,7 +180,7 @@ public final class Demo implements Closeable {
         }
     }
 
-    /** Returns when the demo is closed. */
+    /** Blocks until the demo is closed. */
     public void awaitEnd() throws InterruptedException {
         closed.await();
     }
@@ -205,20 +207,20 @@ public final class Demo implements Closeable {
     }
 
     private static String inWords(String verb, String argument) {
-        String whom = argument.equals("all")
+        String targets = argument.equals("all")
                 ? "all nodes"
                 : (argument.contains(",") ? "nodes " : "node ") + argument.replace(",", ", ");
         return switch (verb) {
-            case "kill" -> "kill -9 of " + whom;
-            case "restart" -> whom + " restarted";
-            case "pause" -> whom + " paused (SIGSTOP)";
-            case "resume" -> whom + " goes on";
-            case "cut" -> whom + " cut off";
-            default -> "the network is whole";
+            case "kill" -> "kill -9 of " + targets;
+            case "restart" -> targets + " restarted";
+            case "pause" -> targets + " paused (SIGSTOP)";
+            case "resume" -> targets + " resumed";
+            case "cut" -> targets + " cut off";
+            default -> "the network is healed";
         };
     }
 
-    /** What came of it, which everybody is told; if it takes longer, they are told later. */
+    /** Waits briefly for a command's result and publishes it as an event. A slow result is published later. */
     private String await(Future<String> done, String what) throws InterruptedException {
         try {
             String said = done.get(REPLY_MILLIS_MAX, TimeUnit.MILLISECONDS);
@@ -275,7 +277,7 @@ public final class Demo implements Closeable {
         }
     }
 
-    /** What is said in large letters; nothing if it is empty. */
+    /** Sets the caption, which is displayed prominently. An empty text clears it. */
     void caption(String text) {
         caption = text;
         if (!text.isEmpty()) {
@@ -299,7 +301,7 @@ public final class Demo implements Closeable {
         try {
             for (int id : nemesis.ended()) {
                 nemesis.foundDown(id);
-                tell("node " + id + " has ended");
+                tell("node " + id + " has exited");
             }
             DemoSample now = look();
             past.addLast(now);
@@ -358,35 +360,35 @@ public final class Demo implements Closeable {
         });
     }
 
-    /** Whether all is well so far. */
+    /** Returns whether no linearizability violation has been found so far. */
     public boolean isLinearizable() {
         return history.tally().answer() != Answer.NOT_LINEARIZABLE;
     }
 
-    /** What clients did, as far back as it is kept. */
+    /** Returns the retained part of the clients' history. */
     public History history() {
         return history.history();
     }
 
-    /** What went wrong up to now, for a simulation. */
+    /** Returns the faults so far as a plan for the simulator. */
     public Plan plan() {
         return log.plan(seed, cluster.first());
     }
 
-    /** Waits, at the longest until the demo is closed. */
+    /** Sleeps for the given time. Throws {@link InterruptedException} if the demo is closed meanwhile. */
     void rest(long millis) throws InterruptedException {
         if (closed.await(millis, TimeUnit.MILLISECONDS)) {
             throw new InterruptedException("the demo is closed");
         }
     }
 
-    /** Ends the clients and the nodes. */
+    /** Stops the clients and the nodes. */
     @Override
     public void close() {
         closed.countDown();
         sampler.shutdownNow();
-        office.shutdownNow();
-        hands.shutdownNow();
+        membershipExecutor.shutdownNow();
+        faultExecutor.shutdownNow();
         clients.close();
         cluster.close();
     }

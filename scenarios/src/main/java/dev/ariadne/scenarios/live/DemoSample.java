@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link Demo} stands at a moment.
+ * The state of a {@link Demo} at one instant.
  *
- * @param seconds since it began
- * @param cuts pairs of nodes, the first of which is not heard by the second
- * @param canCut whether links can be cut here
- * @param meter of the time since the last sample
- * @param events the newest last
- * @param caption what a tour says about it; empty if there is none
+ * @param seconds the time since the demo started
+ * @param cuts the cut links, as pairs of sender and receiver
+ * @param canCut whether links can be cut on this computer
+ * @param meter the throughput and latency since the previous sample
+ * @param events the recent events, oldest first
+ * @param caption the tour's current caption, or empty if there is none
  */
 record DemoSample(
         double seconds,
@@ -32,19 +32,19 @@ record DemoSample(
      * A member.
      *
      * @param state {@code up}, {@code starting}, {@code paused} or {@code down}
-     * @param status null if it says nothing
+     * @param status null if the node does not respond
      */
     record Node(int id, String state, @Nullable NodeStatus status) {}
 
     /**
-     * Something worth a line.
+     * One line of the event log.
      *
-     * @param number counted from 1
-     * @param isCaption whether a tour says it, rather than that it happened
+     * @param number the sequence number, starting at 1
+     * @param isCaption whether the text is a tour caption instead of a cluster event
      */
     record Event(int number, double seconds, String text, boolean isCaption) {}
 
-    /** Operations that ended, each of them judged. */
+    /** Returns the number of finished operations, all of which have been checked. */
     long judged() {
         return tally.done() + tally.refused() + tally.unknown();
     }
@@ -55,7 +55,7 @@ record DemoSample(
                 : String.format(Locale.ROOT, "linearizable so far: %,d operations", judged());
     }
 
-    /** For the page. */
+    /** Formats the sample as JSON for the web page. */
     String json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("seconds", rounded(seconds));
@@ -103,7 +103,7 @@ record DemoSample(
         return Math.round(number * 100) / 100.0;
     }
 
-    /** For the terminal: a line. */
+    /** Formats the sample as one line for the terminal. */
     String line() {
         String all = nodes.stream().map(DemoSample::text).collect(Collectors.joining("  "));
         return String.format(
@@ -130,7 +130,7 @@ record DemoSample(
                         status.applied());
     }
 
-    /** For the terminal: what happened after an event of that number, a line each. */
+    /** Formats the events after the given event number for the terminal, one line each. */
     List<String> news(int after) {
         return events.stream()
                 .filter(event -> event.number() > after)
@@ -139,7 +139,7 @@ record DemoSample(
                 .toList();
     }
 
-    /** The number of the last event. */
+    /** Returns the number of the last event. */
     int lastEvent() {
         return events.isEmpty() ? 0 : events.get(events.size() - 1).number();
     }

@@ -27,11 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page of a {@link Demo}, on loopback: the page itself, samples of the demo as they come (server-sent events), and what to do.
- * Answers nobody but a page of its own address, so that no other page in the same browser can kill nodes.
+ * Serves the web page of a {@link Demo} on loopback: the page itself, a stream of samples (server-sent events), and an
+ * endpoint for commands. Rejects cross-origin requests, so that other pages in the same browser cannot kill nodes.
  */
 public final class DemoServer implements Closeable {
-    /** Pages open at once, and requests beside. */
+    /** Limits the open pages and other concurrent requests, each of which occupies a thread. */
     private static final int THREADS_MAX = 64;
 
     private static final int LINE_BYTES_MAX = 200;
@@ -43,10 +43,10 @@ public final class DemoServer implements Closeable {
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS_MAX, DemoServer::thread);
 
     /**
-     * Serves from now on.
+     * Starts the server.
      *
-     * @param port 0 for any
-     * @throws IOException if the port is taken
+     * @param port the port to listen on, or 0 for any free port
+     * @throws IOException if the port is in use
      */
     public DemoServer(Demo demo, int port) throws IOException {
         this.demo = demo;
@@ -60,7 +60,7 @@ public final class DemoServer implements Closeable {
             try (exchange) {
                 answer(exchange);
             } catch (RuntimeException bug) {
-                send(exchange, 500, "text/plain", "a mistake in the program: " + bug);
+                send(exchange, 500, "text/plain", "internal error: " + bug);
             }
         });
         server.start();
@@ -72,7 +72,7 @@ public final class DemoServer implements Closeable {
         return thread;
     }
 
-    /** Where the page is. */
+    /** Returns the URL of the page. */
     public String url() {
         return "http://" + address() + "/";
     }
@@ -83,7 +83,7 @@ public final class DemoServer implements Closeable {
 
     private void answer(HttpExchange exchange) throws IOException {
         if (!isOurs(exchange)) {
-            send(exchange, 403, "text/plain", "only for the page at " + url());
+            send(exchange, 403, "text/plain", "requests are accepted only from the page at" + url());
             return;
         }
         String path = exchange.getRequestURI().getPath();
@@ -99,7 +99,7 @@ public final class DemoServer implements Closeable {
         }
     }
 
-    /** Whether it comes from a page of this address, or from no page. */
+    /** Returns whether the request is addressed to this server, and has either the same origin or no origin. */
     private boolean isOurs(HttpExchange exchange) {
         String host = exchange.getRequestHeaders().getFirst("Host");
         @Nullable String origin = exchange.getRequestHeaders().getFirst("Origin");
@@ -134,7 +134,7 @@ public final class DemoServer implements Closeable {
         }
     }
 
-    /** The past, and samples until whoever reads is gone; who is slow misses some. */
+    /** Streams the past samples, then new ones until the client disconnects. A slow client misses some samples. */
     private void stream(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");

@@ -8,22 +8,22 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A {@link Demo} as lines in a terminal: what happens, and every now and then how it stands. What is typed is done. */
+/** The terminal interface of a {@link Demo}. Prints events and periodic status lines, and executes typed commands. */
 public final class DemoTerminal implements Consumer<DemoSample> {
-    /** One sample in so many is told. */
+    /** One status line is printed per this many samples. */
     private static final int EVERY = 4;
 
     private final Demo demo;
     private final PrintWriter out;
     private int samples;
-    private int told;
+    private int lastPrintedEvent;
 
     private DemoTerminal(Demo demo, PrintWriter out) {
         this.demo = demo;
         this.out = out;
     }
 
-    /** Tells of the demo from now on, and listens to what is typed, until that ends. */
+    /** Starts printing the demo's events, and reads commands until the input ends. */
     public static void open(Demo demo, InputStream typed, PrintWriter out) {
         DemoTerminal terminal = new DemoTerminal(demo, out);
         demo.watch(terminal);
@@ -34,8 +34,8 @@ public final class DemoTerminal implements Consumer<DemoSample> {
 
     @Override
     public synchronized void accept(DemoSample sample) {
-        sample.news(told).forEach(out::println);
-        told = sample.lastEvent();
+        sample.news(lastPrintedEvent).forEach(out::println);
+        lastPrintedEvent = sample.lastEvent();
         if (samples++ % EVERY == 0) {
             out.println(sample.line());
         }

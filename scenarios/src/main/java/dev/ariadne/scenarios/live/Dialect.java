@@ -4,24 +4,24 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** What a load generator speaks on one connection, on which one request is under way at a time. */
+/** The protocol that a load generator uses on one connection. Only one request is in flight at a time. */
 interface Dialect {
-    /** Begins to speak on a new connection. */
+    /** Starts the protocol on a new connection. */
     interface Opening {
-        /** @param out sends what it is given */
+        /** @param out sends bytes on the connection */
         Dialect on(Consumer<ByteBuffer> out);
     }
 
-    /** How far an answer is. */
+    /** The state of a response. */
     enum Answer {
         UNDER_WAY,
         DONE,
         FAILED,
     }
 
-    /** Makes a request that was encoded beforehand the next one of this connection. */
+    /** Adapts a pre-encoded request so that it can be sent next on this connection. */
     void prepare(ByteBuffer request);
 
-    /** Takes all that has arrived. */
+    /** Consumes the received bytes, and returns the state of the response. */
     Answer read(ByteBuffer arrived) throws IOException;
 }

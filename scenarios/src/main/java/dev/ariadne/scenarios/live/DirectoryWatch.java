@@ -13,22 +13,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Looks at the directories of nodes that run, fifty times a second: how large they are, and when a snapshot was being written.
- * Thread-safe.
+ * Polls the data directories of running nodes 50 times per second. Records their size and the intervals in which
+ * snapshots were being written. Thread-safe.
  */
 final class DirectoryWatch implements Closeable {
     private static final long PAUSE_MILLIS = 20;
 
-    /** Longer than a sync takes, mostly. */
+    /** A temporary file that is unmodified for this long is abandoned. Most syncs take less time. */
     private static final long STALE_MILLIS = 200;
 
-    /** By node. */
+    /** Keyed by node. */
     private final Map<Integer, Path> directories;
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** When snapshots were seen that were not finished, by node; each from the look before to the look after. */
-    private final Map<Integer, List<Stretch>> snapshots = new TreeMap<>();
+    /** The intervals in which each node had an unfinished snapshot, from the preceding poll to the following one. */
+    private final Map<Integer, List<TimeInterval>> snapshots = new TreeMap<>();
 
     private long bytes;
     private long bytesMax;
@@ -41,7 +41,7 @@ final class DirectoryWatch implements Closeable {
         thread.start();
     }
 
-    /** Of all directories together. */
+    /** Returns the total size of all directories. */
     synchronized long bytes() {
         return bytes;
     }
@@ -50,12 +50,12 @@ final class DirectoryWatch implements Closeable {
         return bytesMax;
     }
 
-    /** When that node was seen to write snapshots so far. */
-    synchronized List<Stretch> snapshots(int id) {
+    /** Returns the intervals in which the node was seen writing a snapshot. */
+    synchronized List<TimeInterval> snapshots(int id) {
         return List.copyOf(snapshots.getOrDefault(id, List.of()));
     }
 
-    /** Whether any node was seen to write a snapshot that recently. */
+    /** Returns whether any node was seen writing a snapshot within the given time. */
     synchronized boolean snapshotWithin(long nanos) {
         long now = System.nanoTime();
         return snapshots.values().stream()
@@ -89,13 +89,13 @@ final class DirectoryWatch implements Closeable {
                     }
                 }
             } catch (IOException goneMeanwhile) {
-                return; // and look again soon
+                return; // the next poll tries again
             }
         }
         seen(sum, writing);
     }
 
-    /** Rather than left behind by a node that was killed. */
+    /** Distinguishes a file that is being written from one that a killed node left behind. */
     private static boolean isBeingWritten(Path file) throws IOException {
         return System.currentTimeMillis() - Files.getLastModifiedTime(file).toMillis() < STALE_MILLIS;
     }
@@ -107,12 +107,12 @@ final class DirectoryWatch implements Closeable {
         for (int id : writing) {
             extend(
                     snapshots.computeIfAbsent(id, key -> new ArrayList<>()),
-                    new Stretch(lookedAt, now + TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)));
+                    new TimeInterval(lookedAt, now + TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)));
         }
         lookedAt = now;
     }
 
-    private static void extend(List<Stretch> all, Stretch seen) {
+    private static void extend(List<TimeInterval> all, TimeInterval seen) {
         int last = all.size() - 1;
         if (last >= 0 && all.get(last).meets(seen)) {
             all.set(last, all.get(last).with(seen));

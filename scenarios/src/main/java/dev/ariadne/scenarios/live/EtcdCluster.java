@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three processes of etcd on loopback, with its defaults, to compare with. */
+/** Three etcd processes on loopback with default settings, as a baseline for benchmarks. */
 final class EtcdCluster implements Closeable {
     private static final int NODES = 3;
     private static final long TERMINATION_MILLIS = 3_000;
@@ -33,7 +33,7 @@ final class EtcdCluster implements Closeable {
     private final List<Process> processes = new ArrayList<>();
     private final HttpClient http = HttpClient.newHttpClient();
 
-    /** Starts one. It serves some time later. */
+    /** Starts the processes without waiting until they are ready. */
     EtcdCluster(Path directory) throws IOException {
         Files.createDirectories(directory);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(Process::destroyForcibly)));
@@ -66,7 +66,7 @@ final class EtcdCluster implements Closeable {
         return "etcd-" + (i + 1);
     }
 
-    /** The version of the etcd on the path; nothing if there is none. */
+    /** Returns the version of the etcd on the PATH, or empty if there is none. */
     static Optional<String> version() {
         try {
             Process process = new ProcessBuilder("etcd", "--version").start();
@@ -81,7 +81,7 @@ final class EtcdCluster implements Closeable {
         return processes.stream().map(Process::pid).toList();
     }
 
-    /** Where the leader serves clients; nothing while there is none. */
+    /** Returns the leader's client address, or empty if there is no leader. */
     Optional<Address> leader() throws InterruptedException {
         for (Place member : members) {
             String status = status(member.clients());

@@ -15,20 +15,20 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /**
- * What went wrong in a real cluster, and when, so that the same can go wrong in a simulation. Thread-safe.
+ * Records the faults in a real cluster with their times, so that a simulation can replay them. Thread-safe.
  *
- * <p>What clients did is not part of it: the simulation draws operations of its own, since those of real clients follow from answers
- * that it would have to give at the same times.
+ * <p>Client operations are not recorded, and the plan contains generated ones instead. A real client's operations
+ * depend on earlier responses, which the simulation would have to reproduce at the same times.
  */
 final class FaultLog {
-    /** As often as the workload of the simulation's own scenarios, for longer runs. */
+    /** Comparable to the operation rate of the simulated scenarios, and suitable for long runs. */
     private static final long MEAN_PAUSE_NANOS = 100_000_000;
 
     private static final int CLIENTS = 4;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** Something that began and is not over. */
+    /** A fault that has started and not yet ended. */
     private record Open(long at, LongFunction<Fault> fault) {}
 
     private final long origin = System.nanoTime();
@@ -41,16 +41,16 @@ final class FaultLog {
     }
 
     /**
-     * Something begins.
+     * Records the start of a fault.
      *
-     * @param name what it is over by
-     * @param fault what it is in a simulation, given how many nanoseconds it takes
+     * @param name identifies the fault in the call to {@link #end}
+     * @param fault creates the equivalent simulated fault from its duration in nanoseconds
      */
     synchronized void begin(String name, LongFunction<Fault> fault) {
         open.putIfAbsent(name, new Open(now(), fault));
     }
 
-    /** What began by that name is over, if there is any. */
+    /** Records the end of the named fault, if it is active. */
     synchronized void end(String name) {
         Open begun = open.remove(name);
         if (begun != null) {
@@ -62,12 +62,12 @@ final class FaultLog {
         faults.add(new TimedFault(begun.at(), begun.fault().apply(now() - begun.at())));
     }
 
-    /** The operator does something, which is said as a plan says it, without its first word. */
+    /** Records an operator action, given as a plan line without the leading word {@code operator}. */
     synchronized void change(String line) {
         changes.add(new TimedOperation(now(), "operator " + line));
     }
 
-    /** All of it up to now, with settings like those of real nodes. */
+    /** Returns everything recorded so far as a plan, with settings similar to those of real nodes. */
     synchronized Plan plan(long seed, int nodes) {
         List<TimedFault> all = new ArrayList<>(faults);
         open.values()

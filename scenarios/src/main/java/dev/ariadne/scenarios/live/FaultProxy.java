@@ -25,19 +25,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands between the nodes of a cluster, so that what one says to another can be held up. Loopback has many addresses, and each
- * ordered pair of nodes gets one: there node {@code from} finds node {@code to}, behind the same ports. Connections to a node leave
- * from the address at which that node finds the one they come from, so calling back goes through here as well.
+ * A TCP proxy between the nodes of a cluster, which can delay or block the traffic on each link.
+ *
+ * <p>Each ordered pair of nodes has its own loopback address, at which node {@code from} reaches node {@code to} on the
+ * usual ports. The proxy connects to the target from the address of the reverse pair, so a node that connects back to
+ * the source address also goes through the proxy.
  */
 final class FaultProxy implements Closeable {
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** Pieces that may be on the way in one direction of a connection; after that the sender has to wait. */
+    /** The maximum number of chunks buffered in one direction of a connection. Beyond that, the sender blocks. */
     private static final int PIECES_MAX = 64;
 
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
-    /** What came at a time; nothing at the end. */
+    /** The bytes returned by one read. An empty piece marks the end of the stream. */
     private static final class Piece {
         final byte[] bytes;
         final long cameNanos = System.nanoTime();
@@ -51,16 +53,16 @@ final class FaultProxy implements Closeable {
         }
     }
 
-    /** A way from one node to a port of another. */
+    /** A route from one node to a port of another node. */
     private record Way(int from, int to, int port) {}
 
     private final Map<Integer, ProxyLink> wires = new TreeMap<>();
     private final Selector selector;
 
-    /** All that is open. */
+    /** All open sockets. */
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
-    /** Listens for all nodes that there may be. */
+    /** Starts listening for all members and spare nodes. */
     FaultProxy(ClusterFile cluster) throws IOException {
         selector = Selector.open();
         int nodes = cluster.places().size();
@@ -76,7 +78,9 @@ final class FaultProxy implements Closeable {
         startThread("proxy", this::accept);
     }
 
-    /** Whether this machine has loopback addresses enough. Linux has; others may have to be told to. */
+    /**
+     * Returns whether loopback addresses other than 127.0.0.1 work. Systems other than Linux may need configuration.
+     */
     static boolean isPossible() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host(1, 2)))) {
             return socket.isBound();
@@ -85,17 +89,17 @@ final class FaultProxy implements Closeable {
         }
     }
 
-    /** Where one node finds another. */
+    /** Returns the address at which node {@code from} reaches node {@code to}. */
     static String host(int from, int to) {
         return from == to ? ClusterFile.HOST : "127.77." + from + "." + to;
     }
 
-    /** What is said by one node to another. */
+    /** Returns the link that carries traffic from one node to another. */
     ProxyLink wire(int from, int to) {
         return wires.getOrDefault(key(from, to), new ProxyLink());
     }
 
-    /** Makes all wires good. */
+    /** Restores all links. */
     void heal() {
         wires.values().forEach(wire -> wire.set(ProxyLink.Quality.GOOD));
     }
@@ -130,7 +134,7 @@ final class FaultProxy implements Closeable {
             return;
         } catch (IOException | UncheckedIOException e) {
             if (selector.isOpen()) {
-                throw new AssertionError("the proxy cannot go on", e);
+                throw new AssertionError("the proxy failed to accept a connection", e);
             }
         }
     }
@@ -147,7 +151,7 @@ final class FaultProxy implements Closeable {
             answering.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), way.port()), CONNECT_MILLIS_MAX);
             dialled.setTcpNoDelay(true);
             answering.setTcpNoDelay(true);
-        } catch (IOException | InterruptedException nobodyThere) {
+        } catch (IOException | InterruptedException unreachable) {
             close(dialled);
             close(answering);
             return;
@@ -178,7 +182,7 @@ final class FaultProxy implements Closeable {
         }
     }
 
-    /** That a connection has ended travels on the wire like all else. */
+    /** Forwards pieces to the socket. The end of the stream is delayed by the link, like any data. */
     private void write(Socket to, BlockingQueue<Piece> pieces, ProxyLink wire) {
         try {
             for (Piece piece = pieces.take(); !piece.isEnd(); piece = pieces.take()) {
@@ -193,7 +197,7 @@ final class FaultProxy implements Closeable {
         }
     }
 
-    /** Whoever is gone gets nothing more; that it is gone is for the other direction to tell. */
+    /** Drops the piece if the receiver has disconnected. The opposite direction propagates the disconnect. */
     private static void send(Socket to, Piece piece) {
         try {
             OutputStream out = to.getOutputStream();

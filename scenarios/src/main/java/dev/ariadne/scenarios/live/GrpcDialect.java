@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * Unary calls of gRPC over plain HTTP/2 (RFC 9113), as far as a client needs them that waits for each answer: headers are sent without
- * compression, so that a request stays the same whatever was sent before, and those of answers are not read. A call has failed if it ends
- * without a message.
+ * A minimal client for unary gRPC calls over cleartext HTTP/2 (RFC 9113), with one call in flight at a time. Request
+ * headers use no dynamic compression, so a request's encoding does not depend on earlier requests. Response headers are
+ * ignored, and a call has failed if its stream ends without a message.
  */
 final class GrpcDialect implements Dialect {
     private static final int FRAME_HEAD_BYTES = 9;
@@ -22,28 +22,28 @@ final class GrpcDialect implements Dialect {
     private static final int GO_AWAY = 7;
     private static final int WINDOW_UPDATE = 8;
 
-    /** Of headers and data. */
+    /** A flag of HEADERS and DATA frames. */
     private static final int END_STREAM = 1;
 
-    /** Of settings and pings. */
+    /** A flag of SETTINGS and PING frames. */
     private static final int ACK = 1;
 
     private static final int END_HEADERS = 4;
 
-    /** How much the server may send without being asked on: as much as there can be. */
+    /** The increment that raises the flow control window to its maximum. */
     private static final int WINDOW = Integer.MAX_VALUE - 65_535;
 
     private final Consumer<ByteBuffer> out;
 
-    /** What is here of frames, from its position on. */
+    /** The received bytes that have not been parsed yet, starting at the buffer's position. */
     private ByteBuffer frames = ByteBuffer.allocate(16 << 10).flip();
 
-    /** Of the call under way; clients use odd ones. */
+    /** The stream ID of the call in flight. Clients use odd IDs. */
     private int stream = -1;
 
     private boolean hasMessage;
 
-    /** Begins on a new connection. */
+    /** Sends the connection preface on a new connection. */
     GrpcDialect(Consumer<ByteBuffer> out) {
         this.out = out;
         ByteBuffer greeting = ByteBuffer.allocate(64);
@@ -57,8 +57,8 @@ final class GrpcDialect implements Dialect {
     /**
      * Encodes a call.
      *
-     * @param method such as {@code /package.Service/Method}
-     * @param message as Protocol Buffers encode it
+     * @param method a path such as {@code /package.Service/Method}
+     * @param message the request, encoded with Protocol Buffers
      */
     static byte[] call(String method, byte[] message) {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
@@ -86,7 +86,7 @@ final class GrpcDialect implements Dialect {
     }
 
     private static void literal(ByteArrayOutputStream out, String text) {
-        out.write(text.length()); // below 127
+        out.write(text.length()); // must be below 127 to fit in one byte
         out.writeBytes(text.getBytes(ISO_8859_1));
     }
 
@@ -137,7 +137,7 @@ final class GrpcDialect implements Dialect {
         boolean ours = frames.getInt(frames.position() + 5) == stream;
         frames.position(frames.position() + FRAME_HEAD_BYTES).get(payload);
         if (type == GO_AWAY) {
-            throw new IOException("the server ends the connection: " + new String(payload, ISO_8859_1));
+            throw new IOException("the server closed the connection: " + new String(payload, ISO_8859_1));
         } else if ((type == SETTINGS || type == PING) && (flags & ACK) == 0) {
             out.accept(ByteBuffer.wrap(frame(type, ACK, 0, type == PING ? payload : new byte[0])));
         } else if (type == DATA && ours) {

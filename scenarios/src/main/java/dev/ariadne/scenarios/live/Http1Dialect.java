@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** HTTP/1.1, of whose answers only status and length are read. */
+/** A minimal HTTP/1.1 client that parses only the status and the length of each response. */
 final class Http1Dialect implements Dialect {
     private static final int HEAD_BYTES_MAX = 8 << 10;
     private static final byte[] END_OF_HEAD = "\r\n\r\n".getBytes(ISO_8859_1);
     private static final byte[] LENGTH = "content-length:".getBytes(ISO_8859_1);
 
-    /** What is here of an answer. */
+    /** The bytes of the response received so far. */
     private byte[] answer = new byte[512];
 
     private int length;
@@ -43,7 +43,7 @@ final class Http1Dialect implements Dialect {
         return body >= 0 && length >= body + END_OF_HEAD.length + bodyLength(body);
     }
 
-    /** What the head says; zero if it says nothing, as with 204. */
+    /** Returns the Content-Length, or zero if the header is absent, as in a 204 response. */
     private int bodyLength(int headEnd) {
         int at = indexOf(LENGTH, 0, headEnd);
         int bytes = 0;
@@ -53,7 +53,7 @@ final class Http1Dialect implements Dialect {
         return bytes;
     }
 
-    /** Of something in lower case, in any case. */
+    /** Searches the response for a lower-case text, ignoring case. */
     private int indexOf(byte[] text, int from, int end) {
         for (int i = from; i <= end - text.length; i++) {
             int matched = 0;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/** Puts and gets through the store's own library, as {@link Jetcd} does through that of etcd: all calls share one client. */
+/** Performs puts and gets through our Java client, as {@link Jetcd} does for etcd. All calls share one client. */
 final class JavaClient {
     private JavaClient() {}
 

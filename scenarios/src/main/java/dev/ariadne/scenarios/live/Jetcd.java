@@ -16,15 +16,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Puts and gets through jetcd, the Java client of etcd, as an application does: all calls share one connection. It is loaded from a directory
- * of its own and called by reflection, since it brings another Netty than the store's and is needed for nothing else.
+ * Performs puts and gets through jetcd, the Java client of etcd. All calls share one connection, as in a typical
+ * application. jetcd is loaded from a separate directory and called by reflection, because it depends on a different
+ * Netty version than our store and nothing else needs it.
  */
 final class Jetcd {
     private final Class<?> client;
     private final Class<?> kv;
     private final Class<?> bytes;
 
-    /** @param jars a directory with jetcd and all that it needs */
+    /** @param jars a directory with jetcd and its dependencies */
     Jetcd(Path jars) throws IOException {
         List<URL> all = new ArrayList<>();
         if (Files.isDirectory(jars)) {
@@ -46,15 +47,15 @@ final class Jetcd {
     }
 
     /**
-     * Calls of one method of its interface {@code KV}.
+     * Returns an operation that calls one method of jetcd's {@code KV} interface.
      *
-     * @param arguments of each call
+     * @param arguments the argument list of each call
      */
     BenchClients.Operation calls(String method, List<List<byte[]>> arguments) {
         return (leader, clients) -> {
             Thread thread = Thread.currentThread();
             ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(client.getClassLoader()); // where it looks for its parts
+            thread.setContextClassLoader(client.getClassLoader()); // jetcd loads its components through it
             try {
                 return connect(leader, clients, method, arguments);
             } catch (ReflectiveOperationException | LinkageError e) {

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a JVM has written about its heap and its pauses, with the monotonic time of each line.
+ * The heap usage and pauses parsed from a JVM's log, whose lines have monotonic timestamps.
  *
- * @param usedMiBMax of the heap, before a collection
- * @param leftMiBMax of the heap, after a collection
- * @param pauses in which no thread of the program ran, for collections and else
+ * @param usedMiBMax the highest heap usage before a garbage collection
+ * @param leftMiBMax the highest heap usage after a garbage collection
+ * @param pauses the stop-the-world pauses, for garbage collection or any other reason
  */
-record JvmLog(long usedMiBMax, long leftMiBMax, List<Stretch> pauses) {
+record JvmLog(long usedMiBMax, long leftMiBMax, List<TimeInterval> pauses) {
     private static final Pattern HEAP = Pattern.compile("(\\d+)M->(\\d+)M\\(\\d+M\\)");
     private static final Pattern PAUSE = Pattern.compile("^\\[(\\d+)ns\\].* Safepoint .*, Total: (\\d+) ns");
     private static final String NAME = "jvm-";
@@ -24,16 +24,16 @@ record JvmLog(long usedMiBMax, long leftMiBMax, List<Stretch> pauses) {
         pauses = List.copyOf(pauses);
     }
 
-    /** What makes a JVM write one. */
+    /** Returns the JVM option that writes this log to the directory. */
     static String option(Path directory) {
         return "-Xlog:gc,safepoint:file=" + directory.resolve(NAME + "%p.log") + ":timenanos:filecount=0";
     }
 
-    /** Of the process of this id. */
+    /** Reads the log of the process with the given ID. */
     static JvmLog read(Path directory, long pid) throws IOException {
         long used = 0;
         long left = 0;
-        List<Stretch> pauses = new ArrayList<>();
+        List<TimeInterval> pauses = new ArrayList<>();
         for (String line : Files.readAllLines(directory.resolve(NAME + pid + ".log"))) {
             Matcher heap = HEAP.matcher(line);
             Matcher pause = PAUSE.matcher(line);
@@ -42,14 +42,14 @@ record JvmLog(long usedMiBMax, long leftMiBMax, List<Stretch> pauses) {
                 left = Math.max(left, Long.parseLong(heap.group(2)));
             } else if (pause.find()) {
                 long end = Long.parseLong(pause.group(1));
-                pauses.add(new Stretch(end - Long.parseLong(pause.group(2)), end));
+                pauses.add(new TimeInterval(end - Long.parseLong(pause.group(2)), end));
             }
         }
         return new JvmLog(used, left, pauses);
     }
 
-    /** Nanoseconds. */
+    /** Returns the longest pause in nanoseconds. */
     long pauseMax() {
-        return pauses.stream().mapToLong(Stretch::nanos).max().orElse(0);
+        return pauses.stream().mapToLong(TimeInterval::nanos).max().orElse(0);
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Clients that ask through an asynchronous library. The thread that runs them makes all calls, drawn at random. */
+/** Benchmark clients that use an asynchronous library. The calling thread makes all calls, chosen at random. */
 final class LibraryClients implements BenchClients {
     private record Answer(long nanos, boolean failed) {}
 
@@ -35,8 +35,8 @@ final class LibraryClients implements BenchClients {
         for (int i = 0; i < clients; i++) {
             call();
         }
-        int underWay = clients;
-        while (underWay > 0) {
+        int inFlight = clients;
+        while (inFlight > 0) {
             Answer answer = answers.poll(SILENCE_SECONDS_MAX, TimeUnit.SECONDS);
             if (answer == null) {
                 throw new IOException("no response within " + SILENCE_SECONDS_MAX + " s");
@@ -46,7 +46,7 @@ final class LibraryClients implements BenchClients {
             if (System.nanoTime() - start < nanos) {
                 call();
             } else {
-                underWay--;
+                inFlight--;
             }
         }
         return new Load(latencies.getTotalCount(), failures, (System.nanoTime() - start) / 1e9, latencies);

@@ -27,11 +27,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients of a real cluster, each on a thread with a session of its own, and the history of what they did: puts, gets, deletes and
- * compare-and-sets, among which are appends, that set what was read last and a piece more. Every value is written once.
+ * Runs clients against a real cluster and records their history. Each client has its own thread and session. The
+ * operations are puts, gets, deletes and compare-and-sets, some of which append to the value last read. Every written
+ * value is unique.
  */
 final class LiveClients implements Closeable {
-    /** Learns of every answer. Any thread. */
+    /** Notified of every response. May be called on any thread. */
     interface Listener {
         void answered(boolean isUpdate, long begunNanos, long endNanos);
     }
@@ -39,7 +40,7 @@ final class LiveClients implements Closeable {
     /** Longer values are not appended to. */
     private static final int VALUE_CHARS_MAX = 60;
 
-    /** Shorter than {@link BlockingKvClient#patient}, so that a client soon turns from a node that says nothing. */
+    /** Shorter than in {@link BlockingKvClient#patient}, so that a client quickly abandons an unresponsive node. */
     private static final long OPERATION_NANOS = Duration.ofSeconds(4).toNanos();
 
     private static final long ATTEMPT_NANOS = Duration.ofMillis(400).toNanos();
@@ -54,18 +55,18 @@ final class LiveClients implements Closeable {
     private final long seed;
     private final HttpCalls calls;
 
-    /** For three clients in four, so that both ways meet the faults. */
+    /** Used by three of every four clients, so that both batched and unbatched calls are exposed to faults. */
     private final BatchingCalls batching;
 
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /**
-     * Clients that do nothing yet.
+     * Creates the clients without starting them.
      *
-     * @param slots how many keys they share
-     * @param restMillis how long each rests after an operation
-     * @param seed of what they choose
+     * @param slots the number of keys that the clients share
+     * @param restMillis the pause after each operation
+     * @param seed the seed for the clients' random choices
      */
     LiveClients(LiveCluster cluster, LiveHistory history, Listener listener, int slots, long restMillis, long seed) {
         this.cluster = cluster;
@@ -88,13 +89,13 @@ final class LiveClients implements Closeable {
         }
     }
 
-    /** Lets the clients end what they are at, without waiting for that. */
+    /** Signals the clients to stop after their current operation, and returns without waiting. */
     @Override
     public void close() {
         stopped.countDown();
     }
 
-    /** Lets all clients end what they are at, and waits for that. */
+    /** Signals the clients to stop after their current operation, and waits for them. */
     void join() throws InterruptedException {
         close();
         for (Thread thread : threads) {
@@ -102,7 +103,7 @@ final class LiveClients implements Closeable {
         }
     }
 
-    /** Reads every key there is, after the other clients have stopped. Returns how many gave no answer. */
+    /** Reads every key, and returns the number of failed reads. Call this after the clients have stopped. */
     int readAll() {
         Client reader = new Client(threads.size());
         int silent = 0;
@@ -119,7 +120,7 @@ final class LiveClients implements Closeable {
         private List<NodeId> nodes;
         private int values;
 
-        /** What this client believes a key to hold. */
+        /** The value that this client last saw, which belongs to the key {@link #seenOf}. */
         private @Nullable String seen;
 
         private @Nullable String seenOf;
@@ -161,7 +162,7 @@ final class LiveClients implements Closeable {
             };
         }
 
-        /** Does it. Returns whether there was an answer. */
+        /** Executes and records an operation. Returns whether it succeeded. */
         boolean execute(String key, KvOperation operation) {
             List<NodeId> members = List.copyOf(cluster.servers().keySet());
             if (!members.equals(nodes)) {
@@ -214,7 +215,7 @@ final class LiveClients implements Closeable {
         return null;
     }
 
-    /** What the key held when the operation took effect. */
+    /** Returns the key's value immediately after the operation took effect. */
     private static @Nullable String seen(KvOperation operation, Result result) {
         if (result instanceof Result.Value value) {
             return text(value.value());

@@ -27,14 +27,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes as processes of this machine, on loopback, with their data in a directory each. They end with this process, even if it is
- * killed: each waits for the end of its standard input. What they say to each other goes through a {@link FaultProxy}, where the
- * machine has loopback addresses enough for that.
+ * A cluster of local processes on loopback, each with its own data directory. The nodes exit when this process does,
+ * even if it is killed, because they stop when their standard input closes. Traffic between nodes can go through a
+ * {@link FaultProxy} if the computer has enough loopback addresses.
  *
- * <p>Who changes anything does so from one thread at a time, but for {@link #close}; all may look.
+ * <p>Only one thread at a time may modify the cluster. Any thread may query it or call {@link #close}.
  */
 public final class LiveCluster implements Closeable {
-    /** Starts in half a second and stays small. */
+    /** JVM options for a node that starts in half a second and uses little memory. */
     public static final List<String> SMALL =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xms32m", "-Xmx256m");
 
@@ -47,29 +47,29 @@ public final class LiveCluster implements Closeable {
     private final NodeStatus.Probe probe = new NodeStatus.Probe();
     private volatile ClusterFile file;
 
-    /** The process of each node that was started, perhaps long gone. Guarded by itself, like the next two. */
+    /** The latest process of each node, which may have exited. Its monitor also guards the next two fields. */
     private final Map<Integer, Process> processes = new TreeMap<>();
 
     private final Set<Integer> paused = new TreeSet<>();
     private boolean closed;
 
-    /** A cluster that is down, of small nodes, with a proxy between them where that is possible. */
+    /** Creates a stopped cluster of small nodes, with a proxy between them if the computer supports that. */
     public LiveCluster(Path directory, int nodes, String mainClass) throws IOException {
         this(directory, nodes, mainClass, SMALL, FaultProxy.isPossible());
     }
 
-    /** A cluster that is down, and has nothing between its nodes. */
+    /** Creates a stopped cluster without a proxy. */
     public LiveCluster(Path directory, int nodes, String mainClass, List<String> jvmOptions) throws IOException {
         this(directory, nodes, mainClass, jvmOptions, false);
     }
 
     /**
-     * A cluster that is down.
+     * Creates a stopped cluster.
      *
-     * @param directory if it already holds a cluster, it is that one
-     * @param nodes how many members it begins with, 1 to 7
-     * @param mainClass takes the flags of {@code ./ariadne node}
-     * @throws IllegalArgumentException if the directory holds a cluster of another size
+     * @param directory the cluster's directory; an existing cluster in it is reused
+     * @param nodes the initial number of members, from 1 to 7
+     * @param mainClass a main class that accepts the flags of {@code ./ariadne node}
+     * @throws IllegalArgumentException if the directory holds a cluster of a different size
      */
     private LiveCluster(Path directory, int nodes, String mainClass, List<String> jvmOptions, boolean proxied)
             throws IOException {
@@ -81,22 +81,22 @@ public final class LiveCluster implements Closeable {
         boolean named = file.place(1).peers().host().equals(ClusterFile.name(1));
         checkState(
                 proxied || !named,
-                "%s holds a cluster with a proxy between its nodes, for which this is no place",
+                "%s holds a cluster that needs a proxy between its nodes, but none is available; use another directory",
                 directory);
         proxy = named ? new FaultProxy(file) : null;
     }
 
-    /** The ids of the members, in ascending order. */
+    /** Returns the IDs of the members, in ascending order. */
     public List<Integer> members() {
         return file.members();
     }
 
-    /** The ids of all that are members or may become such. */
+    /** Returns the IDs of all members and spare nodes. */
     List<Integer> places() {
         return IntStream.rangeClosed(1, file.places().size()).boxed().toList();
     }
 
-    /** How many members it began with. */
+    /** Returns the initial number of members. */
     int first() {
         return file.first();
     }
@@ -105,30 +105,30 @@ public final class LiveCluster implements Closeable {
         return directory;
     }
 
-    /** Where the data of a node is. */
+    /** Returns a node's data directory. */
     Path data(int id) {
         return directory.resolve("node-" + id);
     }
 
-    /** What is between the nodes; null if nothing can be. */
+    /** Returns the proxy between the nodes, or null if there is none. */
     @Nullable
     FaultProxy proxy() {
         return proxy;
     }
 
-    /** Where each member serves clients. */
+    /** Returns the client address of each member. */
     public Map<NodeId, Address> servers() {
         Map<NodeId, Address> servers = new TreeMap<>();
         members().forEach(id -> servers.put(NodeId.of(id), file.place(id).clients()));
         return servers;
     }
 
-    /** Where a node listens for the others. */
+    /** Returns a node's peer address. */
     Address peers(int id) {
         return file.place(id).peers();
     }
 
-    /** The flags of a node. */
+    /** Returns a node's command-line flags. */
     public List<String> flags(int id) {
         ClusterFile now = file;
         Place own = now.place(id);
@@ -154,9 +154,9 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** Starts a member that is down. It serves some time later. */
+    /** Starts a member that is down, without waiting until it is ready. */
     public Process start(int id) throws IOException {
-        checkState(!isAlive(id), "node %s runs already", id);
+        checkState(!isAlive(id), "node %s is already running", id);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("--enable-native-access=ALL-UNNAMED");
@@ -182,7 +182,7 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** What makes the clock of a node go wrong. A node that is up must have been started since this was first asked for. */
+    /** Returns the control for a node's clock. It affects only processes started after the first call for that node. */
     WrongClock.Ruler ruler(int id) throws IOException {
         return WrongClock.ruler(clock(id));
     }
@@ -191,7 +191,7 @@ public final class LiveCluster implements Closeable {
         return directory.resolve("node-" + id + ".clock");
     }
 
-    /** Where the node finds itself and each other one. */
+    /** Writes the hosts file through which the node resolves its own name and those of its peers. */
     private Path writeHosts(int id) throws IOException {
         List<String> lines = new ArrayList<>(List.of(ClusterFile.HOST + " localhost"));
         for (int other = 1; other <= file.places().size(); other++) {
@@ -200,7 +200,7 @@ public final class LiveCluster implements Closeable {
         return Files.write(directory.resolve("node-" + id + ".hosts"), lines, UTF_8);
     }
 
-    /** Of the nodes that are alive. */
+    /** Returns the process IDs of the running nodes. */
     List<Long> pids() {
         synchronized (processes) {
             return processes.values().stream()
@@ -210,12 +210,12 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** Of the process in which the node was started last. */
+    /** Returns the ID of the node's latest process. */
     long pid(int id) {
         return process(id).pid();
     }
 
-    /** What the node has printed in all its lives. */
+    /** Returns the file with the node's output across all restarts. */
     public Path log(int id) {
         return directory.resolve("node-" + id + ".log");
     }
@@ -233,12 +233,12 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** Kills a node as {@code kill -9} does: from one instruction to the next. Returns when it is gone. */
+    /** Kills a node abruptly, as {@code kill -9} does, and waits for the process to exit. */
     public void kill(int id) throws InterruptedException {
         process(id).destroyForcibly().waitFor();
     }
 
-    /** Stops a node where it is, as {@code kill -STOP} does. */
+    /** Suspends a node, as {@code kill -STOP} does. */
     void pause(int id) throws IOException, InterruptedException {
         synchronized (processes) {
             paused.add(id);
@@ -246,7 +246,7 @@ public final class LiveCluster implements Closeable {
         signal("-STOP", process(id));
     }
 
-    /** Lets a paused node go on. */
+    /** Resumes a paused node. */
     void resume(int id) throws IOException, InterruptedException {
         signal("-CONT", process(id));
         synchronized (processes) {
@@ -262,7 +262,7 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** The JDK knows no other signals than those that end a process. */
+    /** Sends a signal with the {@code kill} command, because the JDK can only send signals that terminate a process. */
     private static void signal(String signal, Process process) throws IOException, InterruptedException {
         new ProcessBuilder("kill", signal, Long.toString(process.pid()))
                 .redirectErrorStream(true)
@@ -271,7 +271,7 @@ public final class LiveCluster implements Closeable {
                 .waitFor();
     }
 
-    /** Takes the lowest id that is free for a member that is to join with an empty disk. */
+    /** Reserves the lowest free ID for a member that will join with an empty disk. */
     int join() throws IOException {
         List<Integer> members = members();
         for (int id = 1; id <= file.places().size(); id++) {
@@ -283,32 +283,32 @@ public final class LiveCluster implements Closeable {
         throw new IllegalArgumentException("the cluster already has the maximum of " + members.size() + " nodes");
     }
 
-    /** Takes an id that is free for a member that is to join with an empty disk. */
+    /** Reserves the given free ID for a member that will join with an empty disk. */
     void join(int id) throws IOException {
-        checkState(!isAlive(id), "node %s runs", id);
+        checkState(!isAlive(id), "node %s is still running", id);
         if (Files.exists(data(id))) {
             empty(data(id));
         }
         file = file.with(id, State.JOINED, directory);
     }
 
-    /** Deletes what is in a directory, which may be on a file system of its own. */
+    /** Deletes a directory's contents but not the directory, which may be a mount point. */
     private static void empty(Path data) throws IOException {
         MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
-    /** A node is no member any more. */
+    /** Kills a node that is no longer a member, and frees its ID. */
     void leave(int id) throws IOException, InterruptedException {
         kill(id);
         file = file.with(id, State.FREE, directory);
     }
 
-    /** What each member says of itself; those that say nothing are not there. */
+    /** Returns the status of each member that responds. */
     Map<Integer, NodeStatus> statuses() throws InterruptedException {
         return probe.ask(servers());
     }
 
-    /** The node that says it leads, in the highest term if there are several. */
+    /** Returns the node that claims to be the leader. If several do, returns the one with the highest term. */
     public Optional<NodeId> leader() throws InterruptedException {
         return NodeStatus.leader(statuses().values()).map(NodeId::of);
     }

@@ -17,26 +17,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients of a real cluster did, judged while it happens. A key is left for a new one before its history grows too long to be
- * judged; what has come of it is kept until there is more than there is room for, the oldest keys going first. Thread-safe.
+ * Records the history of a real cluster's clients and checks it incrementally. A key is replaced by a new one before
+ * its history becomes too long to check. When the retention limit is exceeded, the oldest keys are discarded first.
+ * Thread-safe.
  */
 final class LiveHistory {
     private static final int OPERATIONS_PER_KEY = 120;
     private static final long STEPS_MAX = 5_000_000;
 
     /**
-     * How far it has come.
+     * The totals so far.
      *
-     * @param done operations that were answered
-     * @param updates those of them that may have changed something
-     * @param refused certainly without effect
-     * @param unknown perhaps with an effect
-     * @param answer of the checker, on all there was so far
-     * @param undecided keys whose history took too many steps to be judged
+     * @param done the number of successful operations
+     * @param updates the number of successful operations that may have changed a value
+     * @param refused the number of operations that certainly had no effect
+     * @param unknown the number of indeterminate operations
+     * @param answer the checker's verdict on all operations so far
+     * @param undecided the number of keys whose check exceeded the step limit
      */
     record Tally(long done, long updates, long refused, long unknown, Answer answer, long undecided) {}
 
-    /** One key: all there was, by its place, and who judges it. */
+    /** One key with its operations, in invocation order, and its checker. */
     private static final class Key {
         final String name;
         final List<Operation> operations = new ArrayList<>();
@@ -48,7 +49,7 @@ final class LiveHistory {
         }
     }
 
-    /** An operation under way. */
+    /** An operation in flight. */
     static final class Begun {
         private final Key key;
         private final int place;
@@ -60,7 +61,7 @@ final class LiveHistory {
             this.nanos = nanos;
         }
 
-        /** When it began. */
+        /** Returns the time of the invocation. */
         long nanos() {
             return nanos;
         }
@@ -70,7 +71,7 @@ final class LiveHistory {
     private final int keptMax;
     private final Map<String, Key> keys = new LinkedHashMap<>();
 
-    /** The key that each slot stands for now. */
+    /** The current key of each slot. */
     private final Key[] current;
 
     private int events;
@@ -84,10 +85,10 @@ final class LiveHistory {
     private Answer answer = Answer.LINEARIZABLE;
 
     /**
-     * An empty one.
+     * Creates an empty history.
      *
-     * @param slots how many keys are in use at a time
-     * @param keptMax how many operations are kept, apart from those on the keys in use
+     * @param slots the number of keys in use at a time
+     * @param keptMax the maximum number of operations to retain, apart from those on the keys in use
      */
     LiveHistory(int slots, int keptMax) {
         this.slots = slots;
@@ -105,21 +106,21 @@ final class LiveHistory {
         return key;
     }
 
-    /** The key that a slot stands for, 0 being the first. */
+    /** Returns the current key of a slot. Slots are numbered from 0. */
     synchronized String key(int slot) {
         Key key = current[slot % slots];
         return (key.operations.size() < OPERATIONS_PER_KEY ? key : renew(slot % slots)).name;
     }
 
-    /** All keys that are kept. */
+    /** Returns all retained keys. */
     synchronized List<String> keys() {
         return List.copyOf(keys.keySet());
     }
 
-    /** A client asks for something. */
+    /** Records the invocation of an operation. */
     synchronized Begun begin(long process, String name, String function, @Nullable Object input) {
         Key key = keys.get(name);
-        Verify.verify(key != null, "key %s was given up", name);
+        Verify.verify(key != null, "key %s was already discarded", name);
         long now = System.nanoTime();
         Operation operation =
                 new Operation(process, name, function, input, Outcome.UNKNOWN, null, new Moment(events++, now), null);
@@ -130,7 +131,7 @@ final class LiveHistory {
         return new Begun(key, key.operations.size() - 1, now);
     }
 
-    /** The client learns what became of it. */
+    /** Records the outcome of an operation, and checks it. */
     synchronized void end(Begun begun, Outcome outcome, @Nullable Object output) {
         Key key = begun.key;
         Operation open = key.operations.get(begun.place);
@@ -153,11 +154,11 @@ final class LiveHistory {
             case FAIL -> refused++;
             case UNKNOWN -> unknown++;
         }
-        judge(key, ended);
+        check(key, ended);
         forget();
     }
 
-    private void judge(Key key, Operation ended) {
+    private void check(Key key, Operation ended) {
         Answer before = key.checker.answer();
         Answer after = key.checker.complete(ended);
         if (after == Answer.UNKNOWN && before != after) {
@@ -168,7 +169,7 @@ final class LiveHistory {
         }
     }
 
-    /** A history that shows something wrong is kept as it is. */
+    /** Discards the oldest keys above the retention limit. Once a violation is found, nothing is discarded. */
     private void forget() {
         Iterator<Key> oldest = keys.values().iterator();
         while (kept > keptMax && answer == Answer.LINEARIZABLE && oldest.hasNext()) {
@@ -184,7 +185,7 @@ final class LiveHistory {
         return new Tally(done, updates, refused, unknown, answer, undecided);
     }
 
-    /** All that is kept, in order. */
+    /** Returns all retained operations in invocation order. */
     synchronized History history() {
         return new History(keys.values().stream()
                 .flatMap(key -> key.operations.stream())

@@ -16,22 +16,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Makes things go wrong in a real cluster, and right again, and keeps a log of it. Used from one thread at a time; all may look. */
+/**
+ * Injects faults into a real cluster, heals them, and records them in a {@link FaultLog}. Only one thread at a time may
+ * inject or heal faults. Any thread may query the state.
+ */
 final class LiveNemesis {
     private static final String LINKS = "links";
 
     private final LiveCluster cluster;
     private final FaultLog log;
 
-    /** Who is down because it was killed here, or was never started. */
+    /** The nodes that are known to be down, because this nemesis killed them or they were never started. */
     private final Set<Integer> down = new ConcurrentSkipListSet<>();
 
-    /** Whose clock goes too fast or too slowly. */
+    /** The nodes whose clocks run too fast or too slowly. */
     private final Set<Integer> drifting = new TreeSet<>();
 
     private final LiveOperator operator;
 
-    /** Whether members come or go just now. */
+    /** Whether a membership change is in progress. */
     private volatile boolean changing;
 
     LiveNemesis(LiveCluster cluster, FaultLog log) {
@@ -40,21 +43,21 @@ final class LiveNemesis {
         operator = new LiveOperator(cluster, log);
     }
 
-    /** Members that have ended by themselves, which they must not. */
+    /** Returns the members that have exited on their own, which is a failure. */
     List<Integer> ended() {
         return cluster.members().stream()
                 .filter(id -> !changing && !cluster.isAlive(id) && !down.contains(id))
                 .toList();
     }
 
-    /** A member has ended without being killed here. */
+    /** Records that a member has exited without being killed by this nemesis. */
     void foundDown(int id) {
         if (down.add(id)) {
             log.begin("kill " + id, nanos -> new Fault.Crash(id, Crash.PROCESS_KILL, nanos));
         }
     }
 
-    /** Adds a member with an empty disk; returns it once it votes. */
+    /** Adds a member with an empty disk, and returns its ID once it is a voter. */
     int add() throws IOException, InterruptedException {
         changing = true;
         try {
@@ -64,7 +67,7 @@ final class LiveNemesis {
         }
     }
 
-    /** Removes a member; returns when it is gone. */
+    /** Removes a member, and waits until its process has exited. */
     void remove(int id) throws IOException, InterruptedException {
         checkMember(id);
         checkArgument(cluster.members().size() > 1, "node %s is the last member", id);
@@ -77,7 +80,7 @@ final class LiveNemesis {
         }
     }
 
-    /** Gives a member another machine with an empty disk under the same id; returns once it votes. */
+    /** Replaces a member with an empty node under the same ID, and waits until that node is a voter. */
     void replace(int id) throws IOException, InterruptedException {
         checkMember(id);
         changing = true;
@@ -132,7 +135,7 @@ final class LiveNemesis {
                 cluster.members().contains(id), "node %s is not a member; the members are %s", id, cluster.members());
     }
 
-    /** Nothing passes between these nodes and all others, be it that they join later, until {@link #healLinks}. */
+    /** Partitions these nodes from all others, including nodes that join later, until {@link #healLinks}. */
     void partition(Set<Integer> side) {
         side.forEach(this::checkMember);
         Set<Integer> other = Sets.difference(new TreeSet<>(cluster.members()), side);
@@ -150,14 +153,14 @@ final class LiveNemesis {
         }
     }
 
-    /** Nothing passes in these directions, until {@link #healLinks}. */
+    /** Blocks the given directions until {@link #healLinks}. */
     void cut(List<Direction> directions) {
         healLinks();
         log.begin(LINKS, nanos -> new Fault.Cut(directions, nanos));
         directions.forEach(direction -> wire(direction.from(), direction.to()).set(Quality.CUT));
     }
 
-    /** Everything between nodes is late and slow, until {@link #healLinks}. */
+    /** Adds latency and a bandwidth limit to all links until {@link #healLinks}. */
     void slow(long delayNanos, long bytesPerSecond) {
         healLinks();
         LinkQuality quality = LinkQuality.of(new Latency.Constant(delayNanos))
@@ -169,7 +172,7 @@ final class LiveNemesis {
         }
     }
 
-    /** What one node says to another gets through, and at once. */
+    /** Removes all partitions, delays and bandwidth limits. */
     void healLinks() {
         FaultProxy proxy = cluster.proxy();
         if (proxy != null) {
@@ -189,7 +192,7 @@ final class LiveNemesis {
         return proxy.wire(from, to);
     }
 
-    /** All pairs of different nodes. */
+    /** Returns all ordered pairs of distinct nodes. */
     static List<Direction> directions(List<Integer> nodes) {
         List<Direction> directions = new ArrayList<>();
         for (int from : nodes) {
@@ -202,14 +205,14 @@ final class LiveNemesis {
         return directions;
     }
 
-    /** The clock of a node goes so many millionths faster, until {@link #healAll}. */
+    /** Speeds up a node's clock by the given parts per million until {@link #healAll}. */
     void drift(int id, long ppm) throws IOException {
         log.begin(clock(id), nanos -> new Fault.Drift(id, ppm, nanos));
         cluster.ruler(id).drift(ppm);
         drifting.add(id);
     }
 
-    /** The clock of a node is ahead by so much at once, and stays so. */
+    /** Makes a node's clock jump forward permanently by the given time. */
     void skipClock(int id, long nanos) throws IOException {
         log.begin("skip", unused -> new Fault.SkipClock(id, nanos));
         log.end("skip");
@@ -228,19 +231,19 @@ final class LiveNemesis {
         return "clock " + id;
     }
 
-    /** The disk of a node becomes full. */
+    /** Fills a node's disk. */
     void fill(int id, SmallDisk disk) throws IOException {
         log.begin("fill " + id, nanos -> new Fault.FillDisk(id, 0, nanos));
         disk.fill();
     }
 
-    /** There is room again on the disk of a node. */
+    /** Frees the space that {@link #fill} used. */
     void drain(int id, SmallDisk disk) throws IOException {
         disk.drain();
         log.end("fill " + id);
     }
 
-    /** Ends everything that goes wrong; those that are down are started. */
+    /** Heals all links and clock drift, resumes paused nodes, and restarts nodes that are down. */
     void healAll() throws IOException, InterruptedException {
         healLinks();
         healClocks();

@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/** Adds members to a real cluster, and removes them, as a careful operator does: a new one learns first, and votes when it knows. */
+/**
+ * Adds and removes members of a real cluster. A new member joins as a learner, and is promoted when it has caught up.
+ */
 final class LiveOperator {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** How long a node that was removed has to find out and end. */
-    private static final long FAREWELL_NANOS = Duration.ofSeconds(4).toNanos();
+    /** The time that a removed node gets to notice its removal and exit. */
+    private static final long EXIT_NANOS = Duration.ofSeconds(4).toNanos();
 
     private final LiveCluster cluster;
     private final FaultLog log;
@@ -37,12 +39,12 @@ final class LiveOperator {
         calls = new HttpCalls(id -> cluster.servers().get(id), Access.OPEN);
     }
 
-    /** Adds a node with an empty disk under the lowest free id; returns it once the node votes. */
+    /** Adds a node with an empty disk under the lowest free ID, and returns the ID once the node is a voter. */
     int add() throws IOException, InterruptedException {
         int id = cluster.join();
         try {
             log.change("change auto l" + id);
-            welcome(id);
+            addAndPromote(id);
             log.change("change auto v" + id);
         } catch (IOException e) {
             cluster.leave(id);
@@ -51,21 +53,21 @@ final class LiveOperator {
         return id;
     }
 
-    /** Removes a node; returns when it is gone. */
+    /** Removes a node, and waits until its process has exited. */
     void remove(int id) throws IOException, InterruptedException {
         log.change("change auto r" + id);
-        dismiss(id);
+        removeAndStop(id);
     }
 
-    /** Gives a member another machine with an empty disk under the same id. */
+    /** Replaces a member with an empty node under the same ID. */
     void replace(int id) throws IOException, InterruptedException {
         log.change("replace " + id);
-        dismiss(id);
+        removeAndStop(id);
         cluster.join(id);
-        welcome(id);
+        addAndPromote(id);
     }
 
-    private void welcome(int id) throws IOException, InterruptedException {
+    private void addAndPromote(int id) throws IOException, InterruptedException {
         Contact contact = new Contact(cluster.peers(id).toString(), 0);
         change(new Single(Kind.ADD_LEARNER, NodeId.of(id)), AddressBook.of(NodeId.of(id), contact));
         long enough = commit(cluster.statuses().values());
@@ -75,17 +77,17 @@ final class LiveOperator {
                 throw new IOException("node " + id + " has not caught up after 60 s; see " + cluster.log(id));
             }
             if (!cluster.isAlive(id)) {
-                cluster.start(id); // or again, if it found nobody to let it in
+                cluster.start(id); // also restarts a node that exited because it could not join yet
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         change(new Single(Kind.ADD_VOTER, NodeId.of(id)), AddressBook.EMPTY);
     }
 
-    private void dismiss(int id) throws IOException, InterruptedException {
+    private void removeAndStop(int id) throws IOException, InterruptedException {
         change(new Single(Kind.REMOVE, NodeId.of(id)), AddressBook.EMPTY);
         long begin = System.nanoTime();
-        while (cluster.isAlive(id) && System.nanoTime() - begin < FAREWELL_NANOS) {
+        while (cluster.isAlive(id) && System.nanoTime() - begin < EXIT_NANOS) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         cluster.leave(id);
@@ -101,12 +103,12 @@ final class LiveOperator {
         return status == null ? -1 : status.applied();
     }
 
-    /** And not refused, because no majority would be there after it just now. */
+    /** Returns whether the change was applied. It is rejected if it would currently leave no available majority. */
     private static boolean isDone(Outcome outcome) {
         return outcome instanceof Outcome.Done done && done.result() instanceof Result.MembersChanged;
     }
 
-    /** Asks until it is done; to ask again does no harm. */
+    /** Retries a change until it succeeds. Repeating the request is harmless. */
     private void change(Single change, AddressBook contacts) throws IOException {
         BlockingKvClient client = new BlockingKvClient(
                 BlockingKvClient.patient(List.copyOf(cluster.servers().keySet())), calls);

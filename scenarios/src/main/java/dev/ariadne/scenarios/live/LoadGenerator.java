@@ -29,17 +29,18 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * Closed-loop clients of a server on one thread: each has a connection of its own, sends a request, waits for the whole answer, and sends
- * the next. Requests are written as they were encoded beforehand, and of answers little is read, so that what is measured is the server.
+ * Runs closed-loop clients against a server on a single thread. Each client has its own connection, and waits for the
+ * complete response before it sends the next request. Requests are pre-encoded and responses are barely parsed, so that
+ * the measurement reflects the server.
  *
  * <p>Not thread-safe.
  */
 final class LoadGenerator implements BenchClients {
     /**
-     * What some clients saw.
+     * The result of a run.
      *
-     * @param failures answers that say so, or were not 2xx
-     * @param latencies in nanoseconds, of all answers
+     * @param failures the number of error responses, such as HTTP statuses other than 2xx
+     * @param latencies the latencies of all responses, in nanoseconds
      */
     record Load(long operations, long failures, double seconds, Histogram latencies) {
         double perSecond() {
@@ -52,13 +53,13 @@ final class LoadGenerator implements BenchClients {
             return new Load(operations + other.operations, failures + other.failures, seconds + other.seconds, both);
         }
 
-        /** @param percentile 0 to 100 */
+        /** @param percentile from 0 to 100 */
         double millis(double percentile) {
             return latencies.getValueAtPercentile(percentile) / 1e6;
         }
     }
 
-    /** Is told of each answer, on the thread of the clients. */
+    /** Notified of each response, on the clients' thread. */
     interface Listener {
         void answered(long nanoTime, long latencyNanos);
     }
@@ -69,15 +70,15 @@ final class LoadGenerator implements BenchClients {
     private final SplittableRandom random = new SplittableRandom(1);
     private Listener listener = (nanoTime, latency) -> {};
 
-    /** The present run, or the last one. */
+    /** The current or most recent run. */
     private Run run = new Run(0, 0);
 
-    /** @param requests of HTTP/1.1, of which each client sends one after the other, drawn at random */
+    /** @param requests encoded HTTP/1.1 requests, from which each client chooses at random */
     LoadGenerator(Address target, int connections, List<byte[]> requests) throws IOException {
         this(target, connections, requests, out -> new Http1Dialect());
     }
 
-    /** @param requests in a dialect */
+    /** @param requests requests encoded for the protocol that {@code opening} starts */
     LoadGenerator(Address target, int connections, List<byte[]> requests, Dialect.Opening opening) throws IOException {
         this.requests = requests;
         boolean ring = IoUring.isAvailable();
@@ -114,9 +115,10 @@ final class LoadGenerator implements BenchClients {
     }
 
     /**
-     * Lets all clients work until so much time has passed or so many requests were sent, and their last answers are there.
+     * Runs the clients until the time has passed or the given number of requests has been sent, then waits for the
+     * outstanding responses.
      *
-     * @throws IOException if a connection breaks, or all is silent for long
+     * @throws IOException if a connection breaks, or the server stops responding
      */
     Load run(long nanos, long operations) throws IOException {
         Run next = new Run(nanos, operations);
@@ -140,7 +142,7 @@ final class LoadGenerator implements BenchClients {
         loop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 
-    /** For the loop alone, but for {@link #end}. */
+    /** The state of one run. Only the event loop accesses it, except for {@link #end}. */
     private final class Run {
         final CompletableFuture<Load> end = new CompletableFuture<>();
 
@@ -149,10 +151,10 @@ final class LoadGenerator implements BenchClients {
         private final long start = System.nanoTime();
         private long failures;
 
-        /** Requests that may still be sent. */
+        /** The number of requests that may still be sent. */
         private long left;
 
-        private int underWay;
+        private int inFlight;
 
         Run(long nanos, long operations) {
             this.nanos = nanos;
@@ -172,16 +174,16 @@ final class LoadGenerator implements BenchClients {
         private void sendNext(Client client, long now) {
             if (left > 0) {
                 left--;
-                underWay++;
+                inFlight++;
                 client.send(requests.get(random.nextInt(requests.size())), now);
-            } else if (underWay == 0) {
+            } else if (inFlight == 0) {
                 double seconds = (now - start) / 1e9;
                 end.complete(new Load(latencies.getTotalCount(), failures, seconds, latencies));
             }
         }
 
         void answered(Client client, boolean failed, long now) {
-            underWay--;
+            inFlight--;
             failures += failed ? 1 : 0;
             latencies.recordValue(now - client.sentAt);
             listener.answered(now, now - client.sentAt);
@@ -209,7 +211,7 @@ final class LoadGenerator implements BenchClients {
             write(copy);
         }
 
-        /** If that fails, {@link #exceptionCaught} is told. */
+        /** A failed write is reported to {@link #exceptionCaught}. */
         private void write(ByteBuf bytes) {
             var unused = channel.writeAndFlush(bytes, channel.voidPromise());
         }

@@ -11,16 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The end of a node's log on its disk, cut off as by a disk that had promised more than it wrote. */
+/** Truncates the end of a node's log, to imitate a disk that acknowledged writes and then lost them. */
 final class LogTail {
     private static final String SEGMENT = "wal-";
 
-    /** The nodes' notes of how far a log was committed, and of what others held, by which they would see themselves what is missing. */
+    /** The files that record the commit index and the peers' acknowledgements. They would reveal the truncation. */
     private static final List<String> NOTES = List.of(".committed", ".promised");
 
     private LogTail() {}
 
-    /** Cuts so many bytes off what was written last into the last segment; all of it if it is less. The node is down, and loses its notes as well. */
+    /**
+     * Removes the given number of bytes from the end of the last segment, but at most half of its data. Also deletes
+     * {@link #NOTES}. The node must be down.
+     */
     static void cut(Path data, int bytes) throws IOException {
         for (String note : NOTES) {
             Files.deleteIfExists(data.resolve(note));
@@ -38,7 +41,7 @@ final class LogTail {
         }
     }
 
-    /** Behind the last byte that is not zero, since room may be there beforehand. */
+    /** Returns the position after the last non-zero byte, because the file may be preallocated with zeros. */
     private static long end(FileChannel file) throws IOException {
         ByteBuffer all = ByteBuffer.allocate((int) file.size());
         int end = 0;

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The answers that took long. Those that clients waited for at the same time are one wait, the longest of them. */
+/** Collects slow responses. Overlapping waits of several clients count as one, represented by the longest. */
 final class LongWaits implements LoadGenerator.Listener {
     static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** Each from sending to answer. */
-    private final List<Stretch> waits = new ArrayList<>();
+    /** The intervals from request to response. */
+    private final List<TimeInterval> waits = new ArrayList<>();
 
     @Override
     public void answered(long nanoTime, long latencyNanos) {
         if (latencyNanos < LONG_NANOS) {
             return;
         }
-        Stretch wait = new Stretch(nanoTime - latencyNanos, nanoTime);
+        TimeInterval wait = new TimeInterval(nanoTime - latencyNanos, nanoTime);
         int last = waits.size() - 1;
         if (last < 0 || !waits.get(last).meets(wait)) {
             waits.add(wait);
@@ -26,10 +26,9 @@ final class LongWaits implements LoadGenerator.Listener {
         }
     }
 
-    /** The longest first. */
-    List<Stretch> longestFirst() {
+    List<TimeInterval> longestFirst() {
         return waits.stream()
-                .sorted(Comparator.comparingLong(Stretch::nanos).reversed())
+                .sorted(Comparator.comparingLong(TimeInterval::nanos).reversed())
                 .toList();
     }
 }

@@ -3,14 +3,14 @@ package dev.ariadne.scenarios.live;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** How many operations are answered, and after how long. Thread-safe. */
+/** Measures the throughput and latency of operations. Thread-safe. */
 final class Meter implements LiveClients.Listener {
     /**
-     * What was answered in a stretch of time.
+     * The measurements for one interval.
      *
-     * @param perSecond operations
-     * @param p50Millis what half of them did not take longer than; 0 if there were none
-     * @param p99Millis what 99 of 100 did not take longer than
+     * @param perSecond the operations per second
+     * @param p50Millis the median latency, or 0 if there were no operations
+     * @param p99Millis the 99th percentile of the latency
      */
     record Reading(double perSecond, double p50Millis, double p99Millis) {}
 
@@ -26,7 +26,7 @@ final class Meter implements LiveClients.Listener {
         latencies[count++] = endNanos - begunNanos;
     }
 
-    /** What was answered since the last time. */
+    /** Returns the measurements since the previous call. */
     synchronized Reading read() {
         long now = System.nanoTime();
         Arrays.sort(latencies, 0, count);

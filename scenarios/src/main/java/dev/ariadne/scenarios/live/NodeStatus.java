@@ -20,18 +20,18 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself.
+ * The status that a node reports.
  *
- * @param at when its answer was there, by the clock of this machine
- * @param role as the core names it, such as {@code LEADER}
- * @param leader whom it takes for the leader; 0 for nobody
+ * @param at the time when the response arrived, from {@link System#nanoTime}
+ * @param role the Raft role, such as {@code LEADER}
+ * @param leader the ID of the leader that the node knows, or 0 if it knows none
  */
 record NodeStatus(long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
     boolean isLeader() {
         return role.equals("LEADER");
     }
 
-    /** The node that says it leads, in the highest term if there are several. */
+    /** Returns the node that claims to be the leader. If several do, returns the one with the highest term. */
     static Optional<Integer> leader(Collection<NodeStatus> all) {
         NodeStatus highest = null;
         for (NodeStatus status : all) {
@@ -42,7 +42,7 @@ record NodeStatus(long at, int id, String role, long term, int leader, long comm
         return Optional.ofNullable(highest).map(NodeStatus::id);
     }
 
-    /** Asks nodes. Thread-safe. */
+    /** Queries the status of nodes. Thread-safe. */
     static final class Probe {
         private static final Duration PATIENCE = Duration.ofMillis(500);
 
@@ -51,7 +51,7 @@ record NodeStatus(long at, int id, String role, long term, int leader, long comm
                 .connectTimeout(PATIENCE)
                 .build();
 
-        /** Asks all at once. Who does not answer soon is not in the result. */
+        /** Queries all nodes in parallel. The result omits nodes that do not respond in time. */
         Map<Integer, NodeStatus> ask(Map<NodeId, Address> servers) throws InterruptedException {
             Map<NodeId, CompletableFuture<@Nullable NodeStatus>> asked = new LinkedHashMap<>();
             servers.forEach((id, address) -> asked.put(id, ask(address)));
@@ -63,7 +63,7 @@ record NodeStatus(long at, int id, String role, long term, int leader, long comm
                         answers.put(status.id(), status);
                     }
                 } catch (ExecutionException e) {
-                    throw new AssertionError("no answer is no exception", e);
+                    throw new AssertionError("a failed status request must yield null instead of an exception", e);
                 }
             }
             return answers;
@@ -78,7 +78,7 @@ record NodeStatus(long at, int id, String role, long term, int leader, long comm
         }
     }
 
-    /** Null if it is something else, such as an error. */
+    /** Parses a status response. Returns null for anything else, such as an error. */
     static @Nullable NodeStatus parse(String json) {
         try {
             Object value = new JsonParser(TextSource.of("status", json)).next();

@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What some processes have cost so far, as Linux counts it.
+ * The resources that some processes have used so far, as reported by Linux.
  *
- * @param cpuSeconds in user and system mode
- * @param writtenBytes sent on to disks; zero where the system does not say
+ * @param cpuSeconds the CPU time in user and system mode
+ * @param writtenBytes the bytes written to disks, or zero if the system does not report them
  */
 record ProcessCost(double cpuSeconds, long writtenBytes) {
-    /** Of the clock in {@code /proc/PID/stat}: the same on all Linux machines of today. */
+    /** The clock rate of {@code /proc/PID/stat}, which is the same on all current Linux systems. */
     private static final double TICKS_PER_SECOND = 100;
 
     static ProcessCost of(List<Long> pids) throws IOException {
@@ -28,7 +28,7 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         return new ProcessCost(seconds, written);
     }
 
-    /** What the process has had in memory at most, heap and all else; zero where the system does not say. */
+    /** Returns the process's peak resident memory, including the heap, or zero if the system does not report it. */
     static long residentBytesMax(long pid) throws IOException {
         Path status = Path.of("/proc", Long.toString(pid), "status");
         return Files.isReadable(status) ? number(status, "VmHWM:\\s+(\\d+) kB") << 10 : 0;
@@ -42,7 +42,10 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         return new ProcessCost(cpuSeconds - before.cpuSeconds, writtenBytes - before.writtenBytes);
     }
 
-    /** See {@code proc(5)}: the second field is in parentheses and may hold anything; of those behind it, the 12th and 13th. */
+    /**
+     * Sums utime and stime, the 12th and 13th fields after the command name (see {@code proc(5)}). The name is in
+     * parentheses and may contain any character.
+     */
     private static double cpuSeconds(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
@@ -52,7 +55,7 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         return Files.isReadable(io) ? number(io, "write_bytes: (\\d+)") : 0;
     }
 
-    /** What a line of the file has in the group of the pattern; zero if there is none. */
+    /** Returns the number in the pattern's first group on a matching line of the file, or zero if no line matches. */
     private static long number(Path file, String line) throws IOException {
         Matcher matcher = Pattern.compile("(?m)^" + line + "$").matcher(Files.readString(file));
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;

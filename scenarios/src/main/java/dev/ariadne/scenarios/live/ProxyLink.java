@@ -5,16 +5,16 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One direction between two nodes. What comes while it is cut is held, as by a network whose hosts try again; so what was sent
- * before a cut arrives after it, late and in order. Thread-safe.
+ * One direction of the link between two nodes. Data that arrives while the link is cut is held back, as TCP
+ * retransmission would do. It is delivered late and in order after the link heals. Thread-safe.
  */
 final class ProxyLink {
     /**
-     * How a wire is.
+     * The condition of a link.
      *
-     * @param cut whether nothing gets through
-     * @param delayNanos how much later everything arrives
-     * @param bytesPerSecond how much gets through; 0 for any amount
+     * @param cut whether the link blocks all traffic
+     * @param delayNanos the added latency
+     * @param bytesPerSecond the bandwidth limit, or 0 for no limit
      */
     record Quality(boolean cut, long delayNanos, long bytesPerSecond) {
         static final Quality GOOD = new Quality(false, 0, 0);
@@ -28,7 +28,7 @@ final class ProxyLink {
 
     private Quality quality = Quality.GOOD;
 
-    /** When the last that was let through is over, on a wire of little bandwidth. */
+    /** The time at which a bandwidth-limited link finishes transmitting the data accepted so far. */
     private long busyUntil = System.nanoTime();
 
     Quality quality() {
@@ -50,7 +50,7 @@ final class ProxyLink {
         }
     }
 
-    /** Returns when so many bytes that came at that time have gone through; later if the wire gets worse meanwhile. */
+    /** Blocks until bytes that arrived at the given time have crossed the link. Waits longer if the link degrades. */
     void pass(long cameNanos, int bytes) throws InterruptedException {
         lock.lock();
         try {
@@ -70,7 +70,7 @@ final class ProxyLink {
         }
     }
 
-    /** How long to wait before looking again. */
+    /** Returns the time to wait before checking the link again. */
     private long latency(long cameNanos) {
         return quality.cut() ? AGAIN_NANOS : cameNanos + quality.delayNanos() - System.nanoTime();
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.HdrHistogram.Histogram;
 
-/** What the machine gives below any store: the sync of a small append, and a round trip over loopback. In nanoseconds. */
+/** Measures the limits of the computer itself, in nanoseconds: syncing a small append, and a loopback round trip. */
 final class RawBench {
     private static final int APPEND_BYTES = 4 << 10;
     private static final int FILE_BYTES = 32 << 20;
@@ -31,9 +31,9 @@ final class RawBench {
     private RawBench() {}
 
     /**
-     * Appends to files that have their length already, each with a thread of its own.
+     * Measures synced appends, with one file and one thread per writer.
      *
-     * @param preallocated whether the files hold zeros already where the appends go, and not only afterwards
+     * @param preallocated whether the files are filled with zeros first, instead of growing with each append
      */
     static Histogram sync(Path directory, int writers, boolean preallocated, long nanos) throws IOException {
         List<Callable<Histogram>> tasks = new ArrayList<>();
@@ -69,7 +69,7 @@ final class RawBench {
         return latencies;
     }
 
-    /** A message there and back, between two threads that wait for nothing else. */
+    /** Measures message round trips between two otherwise idle threads. */
     static Histogram loopback(long nanos) throws IOException {
         try (ServerSocketChannel server =
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {

@@ -12,10 +12,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * How long after there is a healthy quorum the service is back: until an update has been answered that began after that. Thread-safe.
+ * Measures the recovery time: from the moment when a healthy quorum exists until the first update that started after
+ * that moment completes. Thread-safe.
  */
 final class Recovery implements LiveClients.Listener {
-    /** Updates that are remembered: those of the last ten seconds, about. */
+    /** The number of retained updates, which covers about ten seconds. */
     private static final int UPDATES_MAX = 8_192;
 
     private record Update(long begunNanos, long endNanos) {}
@@ -23,7 +24,7 @@ final class Recovery implements LiveClients.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answered = lock.newCondition();
 
-    /** Those answered last, in the order of their answers. */
+    /** The most recent updates, in completion order. */
     private final Deque<Update> updates = new ArrayDeque<>();
 
     private final List<Long> all = new ArrayList<>();
@@ -46,9 +47,9 @@ final class Recovery implements LiveClients.Listener {
     }
 
     /**
-     * Waits for the service, from the moment, not long ago, of which there is a healthy quorum.
+     * Waits for the service to recover. {@code healthyNanos} is the recent time since which a healthy quorum exists.
      *
-     * @return after how long it was back; empty if it is not so many from now on
+     * @return the recovery time, or empty if the service does not recover within {@code nanosMax} from now
      */
     OptionalLong await(long healthyNanos, long nanosMax) throws InterruptedException {
         lock.lock();
@@ -64,7 +65,7 @@ final class Recovery implements LiveClients.Listener {
         }
     }
 
-    /** How long after then the first update was answered that began after then. */
+    /** Returns the time from {@code nanos} to the completion of the first update that started after it. */
     private OptionalLong first(long nanos) {
         return updates.stream()
                 .filter(update -> update.begunNanos() - nanos > 0)
@@ -72,7 +73,7 @@ final class Recovery implements LiveClients.Listener {
                 .findFirst();
     }
 
-    /** All times so far, in ascending order. */
+    /** Returns all recovery times so far, in ascending order. */
     List<Long> all() {
         lock.lock();
         try {

@@ -19,19 +19,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long nodes take, from the start of their processes, until they serve again. What each step takes shows from outside: a node
- * takes connections once its process is up, and answers the first request after it has read its disk.
+ * The phases of a cluster restart, in nanoseconds from the start of the processes. They are observed from outside: a
+ * node accepts connections once its process is up, and responds to requests once it has read its disk. The first two
+ * times cover only the nodes that reached the phase before a leader was elected.
  *
- * @param up nanoseconds until all that had come so far when there was a leader listen
- * @param read until they have read their disks
- * @param led until one of them leads
- * @param served until the first put was answered
+ * @param up the time until the nodes accept connections
+ * @param read the time until the nodes have read their disks
+ * @param led the time until a leader is elected
+ * @param served the time until the first put succeeds
  */
 record Restart(long up, long read, long led, long served) {
     private static final long PAUSE_MILLIS = 10;
     private static final Duration MAX = Duration.ofSeconds(60);
 
-    /** Watches nodes that were started just now. */
+    /** Measures the restart of nodes that have just been started. */
     static Restart watch(long start, Collection<Address> servers) throws IOException, InterruptedException {
         AtomicLong up = new AtomicLong();
         AtomicLong read = new AtomicLong();
@@ -100,7 +101,7 @@ record Restart(long up, long read, long led, long served) {
         int status =
                 HttpClient.newHttpClient().send(put, BodyHandlers.discarding()).statusCode();
         if (status / 100 != 2) {
-            throw new IOException("the first put after a restart was answered with " + status);
+            throw new IOException("the first put after a restart failed with status" + status);
         }
     }
 

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the JVM of a server that is measured is told: as {@code ./ariadne node} does, with a heap of half a gigabyte. */
+/** The JVM options of benchmarked servers: those of {@code ./ariadne node}, with a 512 MiB heap. */
 final class ServerJvm {
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-    /** All but the collector. */
+    /** All options except the choice of garbage collector. */
     static final List<String> COMMON = common();
 
     static final List<String> OPTIONS =
@@ -27,7 +27,7 @@ final class ServerJvm {
                 options.add("-XX:+UseTransparentHugePages");
             }
         } catch (IOException none) {
-            // not Linux, or one without them
+            // not Linux, or a kernel without transparent huge pages
         }
         return List.copyOf(options);
     }

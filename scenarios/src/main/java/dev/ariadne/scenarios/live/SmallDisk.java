@@ -10,31 +10,31 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A file system in memory for one node, small enough to be filled. Takes the right to mount one. */
+/** An in-memory file system (tmpfs) for one node, small enough to fill. Requires permission to mount. */
 final class SmallDisk {
-    /** Room for a node's log and snapshots for some time. */
+    /** Enough to hold a node's log and snapshots for a while. */
     private static final int MEGABYTES = 256;
 
     private static final int PIECE_BYTES = 64 << 10;
 
     private static final long COMMAND_SECONDS_MAX = 10;
 
-    /** What fills it. A node takes no notice of names that begin with a dot. */
+    /** The file that fills the disk. A node ignores files whose names begin with a dot. */
     private static final String FILLER = ".filler";
 
     private final Path directory;
 
     /**
-     * Mounts it on a directory.
+     * Mounts the file system on a directory.
      *
-     * @throws IOException with one line that says why that cannot be done here
+     * @throws IOException with a one-line reason if mounting is not possible
      */
     SmallDisk(Path directory) throws IOException, InterruptedException {
         this.directory = Files.createDirectories(directory);
         run("mount", "-t", "tmpfs", "-o", "size=" + MEGABYTES + "m,mode=700", "tmpfs", directory.toString());
     }
 
-    /** Writes until there is no room. */
+    /** Writes until the disk is full. */
     void fill() throws IOException {
         byte[] piece = new byte[PIECE_BYTES];
         try (OutputStream out = Files.newOutputStream(directory.resolve(FILLER))) {
@@ -42,7 +42,7 @@ final class SmallDisk {
                 out.write(piece);
             }
         } catch (IOException full) {
-            if (Files.getFileStore(directory).getUsableSpace() < PIECE_BYTES) { // whatever the system calls it
+            if (Files.getFileStore(directory).getUsableSpace() < PIECE_BYTES) { // the error text varies by system
                 return;
             }
             throw full;
@@ -50,15 +50,15 @@ final class SmallDisk {
         throw new IOException(directory + " accepts more data than its capacity");
     }
 
-    /** Makes room again. */
+    /** Frees the space that {@link #fill} used. */
     void drain() throws IOException {
         Files.deleteIfExists(directory.resolve(FILLER));
     }
 
     /**
-     * Nobody uses it any more.
+     * Unmounts the file system, which must no longer be in use.
      *
-     * @param copy where to keep what is on it; null for nowhere
+     * @param copy a directory to which the files are copied first, or null to discard them
      */
     void close(@Nullable Path copy) throws IOException {
         if (copy != null) {
@@ -86,7 +86,7 @@ final class SmallDisk {
             throw new IOException(String.join(" ", command) + " did not exit");
         }
         if (process.exitValue() != 0) {
-            throw new IOException(said.lines().findFirst().orElse(command[0] + " fails"));
+            throw new IOException(said.lines().findFirst().orElse(command[0] + " failed"));
         }
     }
 }

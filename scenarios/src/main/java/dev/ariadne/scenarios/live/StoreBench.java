@@ -24,17 +24,18 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the store as three processes on loopback, and etcd in the same way, on the same disk and in turn with it: closed-loop
- * clients, each on a connection to the leader, write and read keys of 16 bytes with values of 100. First comes what the machine gives.
+ * Benchmarks our store as three processes on loopback, alternating with etcd in the same setup and on the same disk.
+ * Closed-loop clients, each with a connection to the leader, write and read 16-byte keys with 100-byte values. The raw
+ * disk and network performance is measured first.
  */
 public final class StoreBench {
     /**
-     * What to measure.
+     * The benchmark's settings.
      *
-     * @param directory where the data is, while it is measured
-     * @param clients how many at a time
-     * @param seconds of each measurement
-     * @param rounds how often everything is measured; the median counts
+     * @param directory the directory for temporary data
+     * @param clients the numbers of concurrent clients to measure
+     * @param seconds the duration of each measurement
+     * @param rounds the number of repetitions; the median is reported
      */
     public record Options(Path directory, List<Integer> clients, double seconds, int rounds) {
         public Options {
@@ -49,20 +50,23 @@ public final class StoreBench {
     private static final int RAW_CLIENTS = 64;
 
     /**
-     * Of puts, before anything is measured: that long three new JVMs on two processors compile, and what is measured meanwhile waits for
-     * the compiler. Any store gets the same.
+     * The duration of the puts before any measurement, for every store. Three new JVMs on two processors need this long
+     * for JIT compilation, which would otherwise distort the results.
      */
     private static final long WARM_UP_NANOS = 40_000_000_000L;
 
-    /** Of each case after that: another operation or number of clients takes other ways through the code, which is then compiled anew. */
+    /**
+     * The additional warm-up for each case. A different operation or client count takes other code paths, which
+     * triggers recompilation.
+     */
     private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
 
-    /** Before each turn, while the store before finishes what it had put off. */
+    /** The unmeasured time before each turn, in which the previous store finishes its deferred work. */
     private static final long LEAD_IN_NANOS = 150_000_000;
 
     private static final Duration START_MAX = Duration.ofSeconds(30);
 
-    /** A store that is warm, and what it is asked, by the name of the operation. */
+    /** A warmed-up store, with its operations by name. */
     private record Running(BenchedStore store, Map<String, Operation> operations) {
         BenchClients clients(int count, Operation asked) throws IOException, InterruptedException {
             return asked.connect(store.awaitLeader(START_MAX), count);
@@ -74,19 +78,21 @@ public final class StoreBench {
     private final PrintWriter out;
     private final StoreFigures figures = new StoreFigures();
 
-    /** The p50 of three writers at once, round by round. */
+    /** The median sync latency with three concurrent writers, for each round. */
     private final List<Double> syncMillis = new ArrayList<>();
 
     private @Nullable Jetcd jetcd;
 
-    /** @param nodeMain takes the flags of {@code ./ariadne node} */
+    /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
         this.options = options;
         this.nodeMain = nodeMain;
         this.out = out;
     }
 
-    /** Measures etcd through jetcd as well, whose jars are in this directory, and the store through its own library. */
+    /**
+     * Also measures etcd through jetcd, whose jars are in the given directory, and our store through its Java client.
+     */
     public void addJetcd(Path jars) throws IOException {
         jetcd = new Jetcd(jars);
         if (EtcdCluster.version().isEmpty()) {
@@ -94,11 +100,11 @@ public final class StoreBench {
         }
     }
 
-    /** Measures, and prints a table. */
+    /** Runs the benchmark and prints the results as tables. */
     public void run() throws IOException, InterruptedException {
         raw();
         Optional<String> etcd = EtcdCluster.version();
-        out.println(etcd.map(version -> "etcd " + version + ", over gRPC and through its gateway of JSON over HTTP/1.1")
+        out.println(etcd.map(version -> "etcd " + version + ", over gRPC and through its JSON gateway over HTTP/1.1")
                 .orElse("no etcd on the path"));
         out.flush();
         for (int round = 1; round <= options.rounds; round++) {
@@ -116,7 +122,7 @@ public final class StoreBench {
         out.flush();
     }
 
-    /** Those of virtual machines are now faster, now slower. */
+    /** Measures the disk in every round, because the disk speed of virtual machines varies over time. */
     private void disk(int round) throws IOException {
         Histogram three = RawBench.sync(options.directory, 3, true, options.nanos());
         syncMillis.add(three.getValueAtPercentile(50) / 1e6);
@@ -133,7 +139,7 @@ public final class StoreBench {
 
     private void raw() throws IOException {
         out.printf("round trip over loopback: %s%n", times(RawBench.loopback(options.nanos())));
-        try (SilentServer server = new SilentServer();
+        try (NoOpServer server = new NoOpServer();
                 LoadGenerator load =
                         new LoadGenerator(server.address(), RAW_CLIENTS, StoreRequests.puts(BenchedStore.KEYS))) {
             load.run(options.nanos());
@@ -153,7 +159,7 @@ public final class StoreBench {
                 nanos.getValueAtPercentile(99) / 1e6);
     }
 
-    /** Of new stores. */
+    /** Runs one round on newly started stores. */
     private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
         try (Closer open = Closer.create()) {
@@ -178,7 +184,7 @@ public final class StoreBench {
         }
     }
 
-    /** Goes through the cases backwards, so that it ends where the measurement begins. */
+    /** Warms up the cases in reverse order, so that the warm-up ends with the case that is measured first. */
     private Running warmUp(BenchedStore store) throws IOException, InterruptedException {
         store.awaitLeader(START_MAX);
         Running running = new Running(store, store.operations());
@@ -196,7 +202,10 @@ public final class StoreBench {
         return running;
     }
 
-    /** The stores take turns of a second: the speed of a virtual machine may change by half from one moment to the next. */
+    /**
+     * Measures the stores in alternating one-second turns, because a virtual machine's speed can suddenly change by
+     * 50%.
+     */
     private void measure(List<Running> all, String operation, int clients) throws IOException, InterruptedException {
         try (Closer open = Closer.create()) {
             Map<BenchedStore, BenchClients> asking = new LinkedHashMap<>();

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What {@link StoreBench} has measured, round by round, and its tables. */
+/** Collects the results of {@link StoreBench} for each round, and prints them as tables. */
 final class StoreFigures {
-    /** What is measured at a time. */
+    /** One combination of store, operation and client count. */
     record Case(String store, String operation, int clients) {}
 
     record Measured(Load load, ProcessCost cost) {
@@ -26,12 +26,12 @@ final class StoreFigures {
 
     private final Map<Case, List<Measured>> rounds = new LinkedHashMap<>();
 
-    /** Takes the next round of a case. */
+    /** Adds the result of a case's next round. */
     void add(Case what, Measured measured) {
         rounds.computeIfAbsent(what, key -> new ArrayList<>()).add(measured);
     }
 
-    /** Of each case the round with the median throughput. */
+    /** Prints the round with the median throughput for each case. */
     void printMedians(PrintWriter out) {
         out.printf(
                 "%n%-9s %-10s %7s %10s %8s %8s %8s %14s %12s%n",
@@ -55,7 +55,7 @@ final class StoreFigures {
         });
     }
 
-    /** The throughput of one store by that of another in the same round, and its p99, for all that both can do. */
+    /** Prints the throughput and p99 ratios of two stores, round by round, for the operations that both support. */
     void printRatios(String store, String peer, PrintWriter out) {
         out.printf("%n%-20s %7s   %-24s %s%n", store + " / " + peer, "clients", "per s: median (rounds)", "p99");
         rounds.forEach((what, ours) -> {
@@ -73,9 +73,9 @@ final class StoreFigures {
     }
 
     /**
-     * The p50 of a case by the time of two syncs in the same round, if it was measured.
+     * Prints the ratio of a case's p50 to the duration of two syncs in the same round, if the case was measured.
      *
-     * @param syncMillis of one, round by round
+     * @param syncMillis the duration of one sync, for each round
      */
     void printBySyncs(Case what, List<Double> syncMillis, PrintWriter out) {
         List<Measured> ours = rounds.get(what);
@@ -94,7 +94,7 @@ final class StoreFigures {
         return Lists.transform(all, measured -> figure.apply(measured.load));
     }
 
-    /** Their median, then each. */
+    /** Formats the median ratio, followed by the ratio of each round. */
     private static String ratios(List<Double> dividends, List<Double> divisors) {
         List<Double> ratios = IntStream.range(0, dividends.size())
                 .mapToObj(i -> dividends.get(i) / divisors.get(i))

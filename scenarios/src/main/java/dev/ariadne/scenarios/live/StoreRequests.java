@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Requests to stores, encoded beforehand: keys of 16 bytes, values of 100. */
+/** Pre-encoded benchmark requests with 16-byte keys and 100-byte values. */
 final class StoreRequests {
     private static final byte[] VALUE = "v".repeat(100).getBytes(ISO_8859_1);
 
@@ -23,12 +23,12 @@ final class StoreRequests {
         return each(keys, key -> request("PUT", "/v1/kv/" + key, new String(VALUE, ISO_8859_1)));
     }
 
-    /** @param query with its question mark, or empty */
+    /** @param query the query string including its question mark, or an empty string */
     static List<byte[]> gets(int keys, String query) {
         return each(keys, key -> request("GET", "/v1/kv/" + key + query, ""));
     }
 
-    /** Through etcd's own gateway of JSON, in which keys and values are in Base64. */
+    /** Returns puts for etcd's JSON gateway, which encodes keys and values in Base64. */
     static List<byte[]> etcdPuts(int keys) {
         return each(
                 keys,
@@ -59,7 +59,7 @@ final class StoreRequests {
         return each(keys, key -> new Get(Bytes.utf8(key)));
     }
 
-    /** As the arguments of its method. */
+    /** Returns the argument lists for jetcd's {@code put} method. */
     static List<List<byte[]>> jetcdPuts(int keys) {
         return each(keys, key -> List.of(key.getBytes(ISO_8859_1), VALUE));
     }
@@ -68,7 +68,7 @@ final class StoreRequests {
         return each(keys, key -> List.of(key.getBytes(ISO_8859_1)));
     }
 
-    /** A message of Protocol Buffers whose first fields are these, none longer than 127 bytes. */
+    /** Encodes a Protocol Buffers message with the values as fields 1, 2 and so on. Each must fit in 127 bytes. */
     private static byte[] fields(byte[]... values) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         for (int i = 0; i < values.length; i++) {

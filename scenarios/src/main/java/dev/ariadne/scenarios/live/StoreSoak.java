@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
- * Very many puts on not so many keys, with the heap of each of three processes bounded: what becomes of memory, disks and latency while
- * snapshots are taken, and how soon all three serve again after they were killed.
+ * A soak test that sends a large number of puts on a limited key set to three processes with bounded heaps. Reports
+ * memory, disk usage and latency while snapshots are taken, and the restart time after all three are killed.
  */
 public final class StoreSoak {
     /**
-     * What is to be done.
+     * The soak test's settings.
      *
-     * @param directory for data and logs
-     * @param puts in all
-     * @param oneDown whether a follower is down from the first tenth of the puts to the last
-     * @param jvm what the JVMs of the nodes are told beyond the size of their heaps
+     * @param directory the directory for data and logs
+     * @param puts the total number of puts
+     * @param oneDown whether one follower is down except during the first and last tenth of the puts
+     * @param jvm the nodes' JVM options in addition to the heap size
      */
     public record Options(Path directory, long puts, boolean oneDown, List<String> jvm) {
         public Options {
@@ -43,27 +43,27 @@ public final class StoreSoak {
     private static final int WAITS_MAX = 5;
     private static final Duration START_MAX = Duration.ofSeconds(60);
 
-    /** A snapshot may hold up what is under way when it ends. */
+    /** The time after a snapshot ends in which it may still have delayed a response. */
     private static final long NEAR_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Options options;
     private final String nodeMain;
     private final PrintWriter out;
 
-    /** Latencies while a snapshot was being written somewhere, or shortly after. */
+    /** The latencies during or shortly after a snapshot on any node. */
     private final Histogram beside = new Histogram(3);
 
     private final Histogram otherwise = new Histogram(3);
     private final LongWaits waits = new LongWaits();
 
-    /** @param nodeMain takes the flags of {@code ./ariadne node} */
+    /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
     public StoreSoak(Options options, String nodeMain, PrintWriter out) {
         this.options = options;
         this.nodeMain = nodeMain;
         this.out = out;
     }
 
-    /** Puts, prints how that goes, and restarts. */
+    /** Sends the puts while printing progress, then measures a restart. */
     public void run() throws IOException, InterruptedException {
         List<String> jvm = new ArrayList<>(ServerJvm.COMMON);
         jvm.addAll(options.jvm);
@@ -75,7 +75,7 @@ public final class StoreSoak {
             NodeId leader = awaitLeader(cluster);
             Address target = cluster.servers().get(leader);
             if (target == null) {
-                throw new AssertionError("a leader that is no member: " + leader);
+                throw new AssertionError("the leader is not a member: " + leader);
             }
             long begun = System.nanoTime();
             put(cluster, leader, target, disks);
@@ -84,7 +84,7 @@ public final class StoreSoak {
                 logs.put(id, JvmLog.read(options.directory, cluster.pid(id)));
             }
             print(logs, cluster);
-            print(begun, new Surroundings((int) leader.value(), logs, disks));
+            print(begun, new StallDiagnosis((int) leader.value(), logs, disks));
             out.printf(Locale.ROOT, "disks at most %,d MiB, all together%n", disks.bytesMax() >> 20);
             restart(cluster);
         }
@@ -137,7 +137,7 @@ public final class StoreSoak {
         }
     }
 
-    /** Waits until a node has applied what the others have committed; returns how many seconds that took. */
+    /** Waits until a node has applied all committed entries, and returns the elapsed seconds. */
     private static double catchUp(LiveCluster cluster, int node) throws IOException, InterruptedException {
         long start = System.nanoTime();
         while (true) {
@@ -174,11 +174,11 @@ public final class StoreSoak {
         }
     }
 
-    /** The longest waits, with what else happened then. */
-    private void print(long begun, Surroundings surroundings) {
+    /** Prints the longest waits, with the pauses and snapshots that coincided with them. */
+    private void print(long begun, StallDiagnosis diagnosis) {
         Map<String, Long> worst = new LinkedHashMap<>();
-        for (Stretch wait : waits.longestFirst()) {
-            worst.putIfAbsent(surroundings.cause(wait), wait.nanos());
+        for (TimeInterval wait : waits.longestFirst()) {
+            worst.putIfAbsent(diagnosis.cause(wait), wait.nanos());
         }
         out.printf(
                 Locale.ROOT,
@@ -197,7 +197,7 @@ public final class StoreSoak {
                         "  %.1f ms, until %.2f s: %s%n",
                         wait.nanos() / 1e6,
                         (wait.to() - begun) / 1e9,
-                        surroundings.tell(wait)));
+                        diagnosis.describe(wait)));
     }
 
     private void restart(LiveCluster cluster) throws IOException, InterruptedException {
@@ -225,7 +225,7 @@ public final class StoreSoak {
 
     private static void requireTime(long start) throws IOException {
         if (System.nanoTime() - start > START_MAX.toNanos()) {
-            throw new IOException("not even after " + START_MAX.toSeconds() + " s");
+            throw new IOException("the cluster is not ready after " + START_MAX.toSeconds() + " s");
         }
     }
 }

@@ -37,22 +37,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real processes on real sockets and disks under a schedule of faults, drawn from a seed, while clients write down what they see. The
- * seed decides what happens and for how long; whom it meets also depends on who leads then.
+ * Runs real processes with real sockets and disks under a fault schedule generated from a seed, while clients record
+ * their history. The seed determines the faults and their durations. The affected nodes also depend on the current
+ * leader.
  *
- * <p>What has to hold: what the clients saw is linearizable, all keys being read at the end, so that no acknowledged write is lost; no
- * node ends by itself; the service is back in time whenever there is a healthy quorum.
+ * <p>The run checks three properties:
+ *
+ * <ul>
+ *   <li>The history is linearizable. All keys are read at the end, so a lost acknowledged write is detected.
+ *   <li>No node exits on its own.
+ *   <li>The service recovers in time whenever there is a healthy quorum.
+ * </ul>
  */
 public final class Torture implements Closeable {
     /**
-     * What is to be done.
+     * The settings of a run.
      *
-     * @param nodes how many members
-     * @param nanos for how long things go wrong
-     * @param out a directory for what is kept
-     * @param strikes what to do, in any order; null for all
-     * @param backNanos how soon the service has to be back when there is a healthy quorum
-     * @param plant whether disks lose what they promised when all nodes are killed, to see how that is found
+     * @param nodes the number of members
+     * @param nanos how long faults are injected
+     * @param out the directory for the results
+     * @param strikes the names of the fault kinds to inject, in any order, or null for all kinds
+     * @param backNanos the time within which the service must recover once there is a healthy quorum
+     * @param plant whether to truncate the logs when all nodes are killed, to demonstrate that data loss is detected
      */
     public record Options(
             int nodes,
@@ -63,7 +69,7 @@ public final class Torture implements Closeable {
             long backNanos,
             boolean plant) {}
 
-    /** Two election timeouts, of which one is 10 to 19 ticks of 100 ms. */
+    /** Two election timeouts. One timeout is 10 to 19 ticks of 100 ms. */
     public static final long BACK_NANOS = Duration.ofMillis(3_800).toNanos();
 
     private static final int CLIENTS = 8;
@@ -72,7 +78,7 @@ public final class Torture implements Closeable {
     private static final long CHECKER_STEPS_MAX = 20_000_000;
     private static final long START_NANOS_MAX = Duration.ofMinutes(2).toNanos();
 
-    /** After that the service is taken for lost. */
+    /** After this time, the run stops waiting for the service to recover. */
     private static final long BACK_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
@@ -89,7 +95,7 @@ public final class Torture implements Closeable {
     private final Recovery recovery = new Recovery();
     private final LiveClients clients;
     private final SplittableRandom random;
-    private final Map<Strike, Integer> done = new LinkedHashMap<>();
+    private final Map<TortureFault, Integer> done = new LinkedHashMap<>();
     private final List<String> skipped = new ArrayList<>();
     private final long origin = System.nanoTime();
     private @Nullable SmallDisk disk;
@@ -99,11 +105,11 @@ public final class Torture implements Closeable {
     private boolean judged;
 
     /**
-     * One that has not begun.
+     * Prepares a run without starting it.
      *
-     * @param mainClass takes the flags of {@code ./ariadne node}
-     * @param out gets a line for each thing that happens
-     * @param progress gets a line again and again, each in the place of the one before
+     * @param mainClass a main class that accepts the flags of {@code ./ariadne node}
+     * @param out receives one line for each event
+     * @param progress receives status lines, each of which replaces the previous one
      */
     public Torture(Options options, String mainClass, Consumer<String> out, Consumer<String> progress)
             throws IOException {
@@ -117,38 +123,38 @@ public final class Torture implements Closeable {
         clients = new LiveClients(cluster, history, recovery, SLOTS, REST_MILLIS, options.seed());
     }
 
-    /** Does it all. Returns whether nothing was found. */
+    /** Runs the test, and returns whether it passed. */
     public boolean run() throws IOException, InterruptedException {
-        List<Strike> strikes = possible();
+        List<TortureFault> strikes = possible();
         skipped.forEach(line -> out.accept("skipped: " + line));
-        Striker striker = new Striker(cluster, nemesis, random, options.plant(), disk, diskOf);
+        FaultInjector injector = new FaultInjector(cluster, nemesis, random, options.plant(), disk, diskOf);
         for (int id : cluster.places()) {
             var unused = cluster.ruler(id);
         }
         cluster.startAll();
         var unused = awaitServing(options.nodes());
         clients.start(CLIENTS);
-        back(Strike.KILL_ALL, System.nanoTime());
-        List<Strike> deck = new ArrayList<>();
+        back(TortureFault.KILL_ALL, System.nanoTime());
+        List<TortureFault> deck = new ArrayList<>();
         for (long begin = System.nanoTime(); failure == null && System.nanoTime() - begin < options.nanos(); ) {
             if (deck.isEmpty()) {
                 deck.addAll(strikes);
                 Collections.shuffle(deck, new Random(random.nextLong()));
             }
-            attempt(striker, deck.remove(0));
+            attempt(injector, deck.remove(0));
         }
         nemesis.healAll();
         clients.join();
-        judge();
+        checkHistory();
         summarize();
         return failure == null;
     }
 
-    /** What this machine allows of what is asked for; the rest is skipped with a line. */
-    private List<Strike> possible() throws InterruptedException {
-        List<Strike> strikes = new ArrayList<>();
+    /** Returns the requested fault kinds that this computer supports, and records a message for each skipped kind. */
+    private List<TortureFault> possible() throws InterruptedException {
+        List<TortureFault> strikes = new ArrayList<>();
         List<String> asked = options.strikes();
-        for (Strike strike : Strike.values()) {
+        for (TortureFault strike : TortureFault.values()) {
             if (asked == null || asked.contains(strike.text())) {
                 strikes.add(strike);
             }
@@ -156,63 +162,62 @@ public final class Torture implements Closeable {
         checkArgument(
                 !strikes.isEmpty() && (asked == null || strikes.size() == asked.size()),
                 "--only must list distinct kinds from %s, not %s",
-                Arrays.stream(Strike.values()).map(Strike::text).toList(),
+                Arrays.stream(TortureFault.values()).map(TortureFault::text).toList(),
                 asked);
-        if (cluster.proxy() == null && strikes.removeIf(Strike::needsLinks)) {
+        if (cluster.proxy() == null && strikes.removeIf(TortureFault::needsLinks)) {
             skipped.add("partitions and slow links: this machine has no loopback addresses but 127.0.0.1");
         }
-        if (strikes.contains(Strike.FULL_DISK)) {
+        if (strikes.contains(TortureFault.FULL_DISK)) {
             mountDisk(strikes);
         }
         return strikes;
     }
 
-    private void mountDisk(List<Strike> strikes) throws InterruptedException {
+    private void mountDisk(List<TortureFault> strikes) throws InterruptedException {
         diskOf = 1 + random.nextInt(options.nodes());
         try {
             disk = new SmallDisk(cluster.data(diskOf));
         } catch (IOException e) {
-            strikes.remove(Strike.FULL_DISK);
+            strikes.remove(TortureFault.FULL_DISK);
             skipped.add("a full disk: a small file system cannot be mounted here: " + e.getMessage());
         }
     }
 
-    /** What cannot be done is a finding: it takes no more than a cluster that works. */
-    private void attempt(Striker striker, Strike strike) throws InterruptedException {
+    /** Injects a fault. A failure to do so fails the run, because the injection needs only a working cluster. */
+    private void attempt(FaultInjector injector, TortureFault strike) throws InterruptedException {
         try {
-            strike(striker, strike);
+            strike(injector, strike);
         } catch (IOException e) {
             fail(strike.summary() + ": " + e.getMessage());
         }
     }
 
-    private void strike(Striker striker, Strike strike) throws IOException, InterruptedException {
+    private void strike(FaultInjector injector, TortureFault strike) throws IOException, InterruptedException {
         rest(HOLD_NANOS_MIN);
-        String whom = striker.begin(strike);
+        String targets = injector.begin(strike);
         long begun = System.nanoTime();
         String during = strike.leavesQuorum() ? back(strike, begun) : "";
         rest(begun + random.nextLong(HOLD_NANOS_MIN, HOLD_NANOS_MAX) - System.nanoTime());
-        striker.end(strike);
+        injector.end(strike);
         long healthy = awaitServing(cluster.members().size() / 2 + 1);
         String after = failure == null ? back(strike, healthy) : "";
         var unused = awaitServing(cluster.members().size());
         done.merge(strike, 1, Integer::sum);
-        String met = whom.isEmpty() ? "" : ", " + whom;
+        String met = targets.isEmpty() ? "" : ", " + targets;
         tell(strike.summary()
                 + met
                 + (during.isEmpty() ? "" : "; service back after " + during)
                 + (after.isEmpty() ? "" : "; over, and back after " + after));
     }
 
-    /** Waits until the service is back, there being a healthy quorum since then. */
-    private String back(Strike strike, long healthyNanos) throws InterruptedException {
+    /** Waits for the service to recover, given that a healthy quorum exists since {@code healthyNanos}. */
+    private String back(TortureFault strike, long healthyNanos) throws InterruptedException {
         OptionalLong nanos = recovery.await(healthyNanos, BACK_NANOS_MAX);
         if (nanos.isEmpty()) {
-            fail("no update was answered within 30 s of a healthy quorum, after " + strike.summary());
+            fail("no update succeeded within 30 s of a healthy quorum, after " + strike.summary());
             return "";
         } else if (nanos.getAsLong() > options.backNanos()) {
-            fail("the service was back only after " + Recovery.seconds(nanos.getAsLong()) + ", after "
-                    + strike.summary());
+            fail("the service needed " + Recovery.seconds(nanos.getAsLong()) + " to recover from " + strike.summary());
         }
         return Recovery.seconds(nanos.getAsLong());
     }
@@ -225,26 +230,26 @@ public final class Torture implements Closeable {
         }
     }
 
-    /** What must not be, at any time. */
+    /** Reports progress, and checks the properties that must hold at all times. */
     private void watch() {
         LiveHistory.Tally tally = history.tally();
         progress.accept(time() + "  " + inWords(tally));
         if (tally.answer() == Answer.NOT_LINEARIZABLE) {
-            fail("what the clients saw is not linearizable");
+            fail("the clients' history is not linearizable");
         }
         for (int id : nemesis.ended()) {
-            fail("node " + id + " ended by itself; see " + cluster.log(id));
+            fail("node " + id + " exited unexpectedly; see " + cluster.log(id));
         }
     }
 
-    /** Returns since when so many serve. */
+    /** Waits until the given number of nodes respond, and returns the time at which that was the case. */
     private long awaitServing(int enough) throws InterruptedException {
         long begin = System.nanoTime();
         Map<Integer, NodeStatus> serving = cluster.statuses();
         while (failure == null && serving.size() < enough) {
             watch();
             if (System.nanoTime() - begin > START_NANOS_MAX) {
-                fail("only nodes " + serving.keySet() + " serve 120 s after all were started");
+                fail("only nodes " + serving.keySet() + " are serving 120 s after all were started");
             }
             LockSupport.parkNanos(POLL_NANOS);
             serving = cluster.statuses();
@@ -257,7 +262,7 @@ public final class Torture implements Closeable {
                 .orElse(begin);
     }
 
-    /** The first reason counts, and nothing that happens because it was told to end. */
+    /** Records the first failure. Ignores failures after {@link #close}, which the shutdown itself may cause. */
     private void fail(String reason) {
         if (failure == null && !closed) {
             failure = reason;
@@ -283,8 +288,8 @@ public final class Torture implements Closeable {
                 tally.unknown());
     }
 
-    /** Judges the whole history once more and writes down what there is. */
-    private void judge() throws IOException {
+    /** Reads all keys, saves the results, and checks the complete history again. */
+    private void checkHistory() throws IOException {
         int silent = clients.readAll();
         if (silent > 0) {
             fail("at the end " + silent + " keys could not be read");
@@ -298,19 +303,19 @@ public final class Torture implements Closeable {
                     case LINEARIZABLE ->
                         silent > 0 ? "linearizable" : "linearizable, and every key was read at the end";
                     case NOT_LINEARIZABLE -> "not linearizable";
-                    case UNKNOWN -> "some keys could not be judged: " + verdict.reason();
+                    case UNKNOWN -> "some keys could not be checked: " + verdict.reason();
                 });
         if (verdict.answer() == Answer.UNKNOWN) {
-            fail("some keys could not be judged");
+            fail("some keys could not be checked");
         } else if (verdict.answer() == Answer.NOT_LINEARIZABLE) {
-            fail("what the clients saw is not linearizable");
+            fail("the clients' history is not linearizable");
             Report report = Report.of(file.toString(), "key-value", model, whole, verdict);
             Files.writeString(options.out().resolve("report.html"), report.html());
             out.accept(report.text());
         }
     }
 
-    /** Writes down what clients saw, and what went wrong. */
+    /** Saves the clients' history and the fault plan. */
     private Path keep(History whole) throws IOException {
         judged = true;
         Path file = options.out().resolve("history.edn");
@@ -337,10 +342,12 @@ public final class Torture implements Closeable {
                         .collect(Collectors.joining(", ")));
         out.accept("kept: " + options.out()
                 + ": history.edn for 'check --model key-value', faults.plan for 'replay --plan'"
-                + (failure == null ? "" : ", nodes with their logs and data, report.html if it is about the history"));
+                + (failure == null
+                        ? ""
+                        : ", nodes with their logs and data, report.html if the history is not linearizable"));
     }
 
-    /** Ends all processes, and deletes their data if nothing was found. */
+    /** Stops all processes, and deletes their data if the run passed. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -355,13 +362,13 @@ public final class Torture implements Closeable {
             }
             if (!judged && !history.history().operations().isEmpty()) {
                 Path file = keep(history.history());
-                out.accept("cut short; what there is so far is in " + file.getParent());
+                out.accept("interrupted; the partial results are in " + file.getParent());
             }
             if (failure == null) {
                 MoreFiles.deleteRecursively(cluster.directory(), RecursiveDeleteOption.ALLOW_INSECURE);
             }
         } catch (IOException e) {
-            out.accept("at the end: " + e.getMessage());
+            out.accept("cleanup failed: " + e.getMessage());
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.live;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** What a visitor should have seen, with captions: the leader killed, the leader cut off, all killed at once. */
+/** A guided tour of the demo with captions. It kills the leader, partitions the leader, and kills all nodes at once. */
 final class Tour {
     private static final long LOOK_MILLIS = 6_000;
     private static final long BACK_NANOS_MAX = Duration.ofSeconds(30).toNanos();
@@ -14,10 +14,10 @@ final class Tour {
         this.demo = demo;
     }
 
-    /** Does it all, in about a minute. */
+    /** Runs the whole tour, which takes about a minute. */
     void run() {
         try {
-            show("Clients write and read all the time. Every answer is judged as it arrives.");
+            show("Clients write and read all the time. Every response is checked as it arrives.");
             leaderKilled();
             leaderCutOff();
             powerLoss();
@@ -50,7 +50,7 @@ final class Tour {
         throw new IllegalArgumentException("the cluster has no leader");
     }
 
-    /** How long the service was away, in words. */
+    /** Waits for the service to recover, and describes how long that took. */
     private String back(long since) throws InterruptedException {
         OptionalLong nanos = demo.recovery().await(since, BACK_NANOS_MAX);
         return nanos.isPresent() ? "after " + Recovery.seconds(nanos.getAsLong()) : "not after 30 s";
@@ -58,27 +58,26 @@ final class Tour {
 
     private void leaderKilled() throws InterruptedException {
         int leader = leader();
-        demo.caption(
-                "kill -9 of node " + leader + ", the leader. The others wait for it, then one of them asks for votes.");
+        demo.caption("kill -9 of node " + leader + ", the leader. The followers time out, and one starts an election.");
         demo.act("kill " + leader);
         String back = back(System.nanoTime());
-        show("Node " + leader() + " leads. The service was back " + back + ".");
+        show("Node " + leader() + " is the new leader. The service was back " + back + ".");
         demo.act("restart " + leader);
-        show("Node " + leader + " is started again, reads its log, and is sent what it missed.");
+        show("Node " + leader + " restarts, reads its log, and receives the entries that it missed.");
     }
 
     private void leaderCutOff() throws InterruptedException {
         int leader = leader();
-        demo.caption("Node " + leader + " leads, and is cut off from the others. It does not know yet.");
+        demo.caption("Node " + leader + " is the leader and is cut off from the others. It has not noticed yet.");
         demo.act("cut " + leader);
         String back = back(System.nanoTime());
-        show("It hears of no majority, and steps down. Node " + other(leader) + " leads, and the service was back "
-                + back + ".");
+        show("It cannot reach a majority and steps down. Node " + other(leader)
+                + " is the new leader, and the service was back " + back + ".");
         demo.act("heal");
-        show("The network is whole. What node " + leader + " missed, it is sent.");
+        show("The network is healed. Node " + leader + " receives the entries that it missed.");
     }
 
-    /** Who leads the majority; the one that is cut off may not know yet that it does not lead. */
+    /** Returns the majority's new leader. The partitioned node may still claim to be the leader. */
     private int other(int former) throws InterruptedException {
         for (int tries = 0; tries < 100; tries++) {
             int leader = leader();
@@ -91,12 +90,12 @@ final class Tour {
     }
 
     private void powerLoss() throws InterruptedException {
-        demo.caption("All nodes are killed at once, in the middle of whatever they were writing.");
+        demo.caption("All nodes are killed at once, in the middle of their writes.");
         demo.act("kill all");
         demo.rest(LOOK_MILLIS / 2);
-        demo.caption("All are started again. What was acknowledged is on the disks of a majority.");
+        demo.caption("All nodes restart. Every acknowledged write is on the disks of a majority.");
         demo.act("restart all");
         String back = back(System.nanoTime());
-        show("The service is back " + back + " of starting again, with what was acknowledged before.");
+        show("The service was back " + back + ", with all acknowledged writes.");
     }
 }

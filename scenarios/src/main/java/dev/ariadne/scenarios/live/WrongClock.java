@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that another process makes go wrong: a file says how fast it goes and how far it has skipped ahead. It never
- * goes back, and begins anew with each process. Thread-safe.
+ * A monotonic clock that another process can distort. A shared file holds its drift and the total of its forward jumps.
+ * The clock never goes backwards, and restarts from zero in each process. Thread-safe.
  */
 public final class WrongClock implements LongSupplier {
     private static final int PPM_AT = 0;
@@ -24,7 +24,7 @@ public final class WrongClock implements LongSupplier {
     private long readAt;
     private long skipped;
 
-    /** What it showed last, with the fractions that a rate leaves. */
+    /** The last reading, including the fraction that drift produces. */
     private double shown;
 
     WrongClock(ByteBuffer file, LongSupplier truth) {
@@ -34,12 +34,12 @@ public final class WrongClock implements LongSupplier {
         skipped = file.getLong(SKIPPED_AT);
     }
 
-    /** The clock that is ruled by a file; without one it is right. */
+    /** Returns a clock that the given file controls. If the file does not exist yet, the clock runs correctly. */
     public static LongSupplier ruledBy(Path file) throws IOException {
         return new WrongClock(map(file), System::nanoTime);
     }
 
-    /** What rules a clock from elsewhere; it is right until then. */
+    /** Returns the control for the clock that uses the given file. The clock runs correctly until it is changed. */
     static Ruler ruler(Path file) throws IOException {
         return new Ruler(map(file));
     }
@@ -50,7 +50,7 @@ public final class WrongClock implements LongSupplier {
         }
     }
 
-    /** Nanoseconds since some time. */
+    /** Returns the nanoseconds since an arbitrary origin. */
     @Override
     public synchronized long getAsLong() {
         long now = truth.getAsLong();
@@ -61,7 +61,7 @@ public final class WrongClock implements LongSupplier {
         return (long) shown;
     }
 
-    /** Makes a clock go wrong, at its next reading. One thread. */
+    /** Distorts a clock, with effect from its next reading. Not thread-safe. */
     static final class Ruler {
         private final ByteBuffer file;
 
@@ -69,13 +69,13 @@ public final class WrongClock implements LongSupplier {
             this.file = file;
         }
 
-        /** So many millionths faster from now on; 0 is right. */
+        /** Sets the drift in parts per million. Positive values are faster, and 0 is the correct rate. */
         void drift(long ppm) {
             checkArgument(ppm >= -MILLION, "a clock cannot go back: %s ppm", ppm);
             file.putLong(PPM_AT, ppm);
         }
 
-        /** Ahead by so much at once. */
+        /** Makes the clock jump forward by the given time. */
         void skip(long nanos) {
             checkArgument(nanos >= 0, "a clock cannot go back: %s ns", nanos);
             file.putLong(SKIPPED_AT, file.getLong(SKIPPED_AT) + nanos);

@@ -1,11 +1,11 @@
 /**
- * The store for real: processes of this machine, killed, paused, cut off, replaced and started again, while clients write down what
- * they see. {@link dev.ariadne.scenarios.live.Demo} is for people to watch and take part, {@link
- * dev.ariadne.scenarios.live.Torture} draws what happens from a seed.
+ * Runs the store as real local processes, which are killed, paused, partitioned, replaced and restarted while clients
+ * record their history. {@link dev.ariadne.scenarios.live.Demo} is interactive, and {@link
+ * dev.ariadne.scenarios.live.Torture} generates faults from a seed. The package also contains the store's benchmarks.
  *
- * <p>What goes wrong is said in the simulator's words ({@link dev.ariadne.sim.nemesis.Fault}), so that it can be played there. It is
- * not the same: links of TCP hold what a simulated network loses, a real machine decides when threads run, and there is no power
- * failure here, which only the simulation can bring about.
+ * <p>Faults are recorded as {@link dev.ariadne.sim.nemesis.Fault} values, so the simulator can replay them. The replay
+ * is not exact: TCP delays data that the simulated network would lose, and the operating system schedules the real
+ * threads. Only the simulator can cause power failures.
  */
 @NullMarked
 package dev.ariadne.scenarios.live;

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A page in headless Chromium, driven through its DevTools. */
+/** A page in headless Chromium, controlled through the DevTools protocol. */
 final class Browser implements AutoCloseable {
     private static final String ANNOUNCEMENT = "DevTools listening on ws://";
     private static final long SECONDS_MAX = 30;
@@ -35,7 +35,7 @@ final class Browser implements AutoCloseable {
     private final Map<Long, CompletableFuture<Map<?, ?>>> asked = new ConcurrentHashMap<>();
     private long commands;
 
-    /** Where Chromium is, if anywhere. */
+    /** Returns the Chromium executable on the PATH, if there is one. */
     static Optional<String> executable() {
         return Stream.of(System.getenv("PATH").split(":", -1))
                 .flatMap(directory -> Stream.of("chromium", "chromium-browser", "google-chrome")
@@ -45,7 +45,7 @@ final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Opens a page; the directory is for the browser. */
+    /** Opens a page. The browser keeps its profile in {@code directory}. */
     Browser(String executable, Path directory, String url, String... flags) throws Exception {
         List<String> command = Stream.concat(
                         Stream.of(
@@ -90,7 +90,7 @@ final class Browser implements AutoCloseable {
         return (Map<?, ?>) new JsonParser(TextSource.of("DevTools", json)).next();
     }
 
-    /** The value of an expression of the page. */
+    /** Evaluates a JavaScript expression in the page. */
     Object evaluate(String expression) throws Exception {
         Map<?, ?> answer = command("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true));
         if (answer.containsKey("exceptionDetails")) {
@@ -99,7 +99,7 @@ final class Browser implements AutoCloseable {
         return ((Map<?, ?>) answer.get("result")).get("value");
     }
 
-    /** Clicks where the element is, as a user does. */
+    /** Clicks the centre of an element with real mouse events. */
     void click(String id) throws Exception {
         String rectangle =
                 "(() => { const e = document.getElementById('" + id + "'); e.scrollIntoView({block: 'center'}); const"
@@ -124,7 +124,7 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Shows the page on a screen of another size, for a user who likes it light or dark. */
+    /** Emulates a screen size and a light or dark colour scheme. */
     void showOn(int width, int height, boolean isDark) throws Exception {
         command(
                 "Emulation.setDeviceMetricsOverride",
@@ -133,7 +133,7 @@ final class Browser implements AutoCloseable {
         command("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
     }
 
-    /** Writes what the page looks like. */
+    /** Saves a screenshot. */
     void screenshot(Path png) throws Exception {
         Map<?, ?> answer = command("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true));
         Files.write(png, Base64.getDecoder().decode((String) answer.get("data")));

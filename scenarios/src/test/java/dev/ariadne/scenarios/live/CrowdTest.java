@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node as a process that may open few files, and more connections than that at both of its ports. */
+/** Runs a node with a low file descriptor limit, and opens more connections than that to both of its ports. */
 @Tag("live")
 @Timeout(120)
 class CrowdTest {
@@ -39,7 +39,7 @@ class CrowdTest {
     Path directory;
 
     @Test
-    void a_node_outlives_it() throws Exception {
+    void node_survives_more_connections_than_its_file_limit() throws Exception {
         assumeThat(Path.of("/bin/bash")).isExecutable();
         int peers = freePort();
         int clients = freePort();
@@ -65,7 +65,7 @@ class CrowdTest {
         }
     }
 
-    /** Or at least has asked to: where too many wait already, nobody answers. */
+    /** Tries to connect. A timeout is expected when the accept queue is full. */
     private static Socket connect(int port) throws IOException {
         Socket socket = new Socket();
         try {
@@ -87,7 +87,7 @@ class CrowdTest {
                 .start();
     }
 
-    /** The status, once there is one that is not for want of a leader or of room; who has ended by itself will never give one. */
+    /** Retries a put until its status is not 503 (no leader or no capacity). Fails if the node exits. */
     private int put(Process node, Path log, int port, Duration patience) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/key"))
                 .timeout(Duration.ofSeconds(5))

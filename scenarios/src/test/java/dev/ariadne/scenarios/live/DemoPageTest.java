@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of the demo, its buttons clicked in a browser. */
+/** Tests the demo's web page by clicking its buttons in a browser. */
 @Tag("live")
 @Timeout(180)
 class DemoPageTest {
@@ -47,7 +47,7 @@ class DemoPageTest {
     }
 
     @Test
-    void its_buttons_do_what_they_say() throws Exception {
+    void buttons_control_the_cluster() throws Exception {
         assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
         try (Browser browser =
                 new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
@@ -61,7 +61,7 @@ class DemoPageTest {
             eventually(browser, state(leader, "down"));
             eventually(browser, "document.querySelector('tr[data-role=leader]') !== null");
             eventually(browser, text("#events", "was elected, in term"));
-            browser.click("kill-" + leader); // which says Restart by now
+            browser.click("kill-" + leader); // the button is now labelled Restart
             eventually(browser, state(leader, "up"));
 
             browser.click("pause-" + follower);
@@ -124,14 +124,14 @@ class DemoPageTest {
     }
 
     @Test
-    void it_needs_nothing_but_itself_and_obeys_no_other_page() throws Exception {
+    void page_is_self_contained_and_rejects_cross_origin_commands() throws Exception {
         HttpResponse<String> page = request("GET", "", "");
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body())
                 .doesNotContain("https://")
                 .doesNotContain("//cdn")
                 .doesNotContain("src=");
-        assertThat(request("POST", "act", "pause 99").body()).contains("node 99 is no member");
+        assertThat(request("POST", "act", "pause 99").body()).contains("node 99 is not a member");
         assertThat(request("POST", "act", "explode").body()).contains("'explode' is not a command");
         assertThat(request("POST", "act", "kill 1", "Origin", "http://example.org")
                         .statusCode())

@@ -21,7 +21,7 @@ class DirectoryWatchTest {
     Path second;
 
     @Test
-    void sizes_and_snapshots_are_seen() throws Exception {
+    void reports_directory_sizes_and_snapshots_in_progress() throws Exception {
         Files.write(first.resolve("wal-1"), new byte[1_000]);
         Path left = Files.write(second.resolve("snapshot-1.tmp"), new byte[100]);
         Files.setLastModifiedTime(left, FileTime.fromMillis(0));
@@ -37,7 +37,7 @@ class DirectoryWatchTest {
             assertThat(watch.bytesMax()).isEqualTo(1_110);
             assertThat(watch.snapshots(1))
                     .singleElement()
-                    .matches(seen -> seen.meets(new Stretch(before, System.nanoTime())));
+                    .matches(seen -> seen.meets(new TimeInterval(before, System.nanoTime())));
             assertThat(watch.snapshots(2)).isEmpty();
         }
     }

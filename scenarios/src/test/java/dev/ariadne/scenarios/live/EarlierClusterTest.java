@@ -14,14 +14,14 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 
-/** A cluster begins at the addresses of an earlier one, and one machine still has its directory of then. */
+/** A new cluster starts at the addresses of an earlier one, while one machine still has its old data directory. */
 @Tag("live")
 class EarlierClusterTest {
     private static final int NODES = 3;
     private static final Duration FAULTS = Duration.ofSeconds(12);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** What was accepted, by the cluster that did. */
+    /** The keys that the earlier cluster accepted. {@link #present} holds those of the new cluster. */
     private final List<String> earlier = new ArrayList<>();
 
     private final List<String> present = new ArrayList<>();
@@ -30,7 +30,7 @@ class EarlierClusterTest {
     private boolean isDone;
 
     @SimTest(seeds = 2)
-    void its_directory_harms_nobody(Sim sim) {
+    void data_directory_of_an_earlier_cluster_does_not_affect_the_new_one(Sim sim) {
         List<Machine> nodes = StoreMachines.start(sim, NODES);
         await(sim, () -> put(earlier, "earlier"));
         sim.runFor(Duration.ofMillis(sim.pick("lasts", 0, 3_000)));
@@ -71,7 +71,7 @@ class EarlierClusterTest {
         sim.always("answers", sim.runUntil(() -> isDone, PATIENCE), () -> "clients wait for longer than " + PATIENCE);
     }
 
-    /** Puts keys until some are there, and all nodes of the first cluster know each other. */
+    /** Writes several keys. For the earlier cluster, continues until all of its nodes know each other. */
     private void put(List<String> accepted, String what) throws InterruptedException {
         for (int i = 0, known = 0; known < 5; i++) {
             Thread.sleep(ThreadLocalRandom.current().nextInt(300));
@@ -82,7 +82,7 @@ class EarlierClusterTest {
                 String members = StoreMachines.call(node, "v1/members", null);
                 known += what.equals("earlier") && members.contains("false}") ? 0 : 1;
             } catch (IOException e) {
-                // another one may answer
+                // retry, possibly on another node
             }
         }
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operates the page of a run in a browser. */
+/** Tests the HTML page of a run in a browser. */
 @Tag("live")
 @Timeout(300)
 class FailurePageTest {
@@ -157,7 +157,7 @@ class FailurePageTest {
     }
 
     @Test
-    void two_runs_stand_side_by_side_with_their_first_difference() throws IOException {
+    void page_compares_two_runs_and_marks_their_first_difference() throws IOException {
         Chronicle one = new Chronicle();
         Chronicle other = new Chronicle();
         for (Chronicle chronicle : List.of(one, other)) {

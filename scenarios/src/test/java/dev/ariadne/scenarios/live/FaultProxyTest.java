@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two places and what is said between them: this test listens at the second one and calls as the first. */
+/** Tests the proxy between two nodes. The test listens as node 2 and connects as node 1. */
 @Timeout(30)
 @Tag("live")
 class FaultProxyTest {
@@ -50,7 +50,7 @@ class FaultProxyTest {
         }
     }
 
-    @SuppressWarnings("AddressSelection") // a literal has one address
+    @SuppressWarnings("AddressSelection") // an IP literal resolves to exactly one address
     private Socket call() throws IOException {
         Socket socket = new Socket();
         socket.connect(new InetSocketAddress(
@@ -59,7 +59,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void passes_on_what_is_said_both_ways_and_that_it_is_over() throws IOException {
+    void forwards_data_in_both_directions_and_the_end_of_the_stream() throws IOException {
         try (Socket caller = call();
                 Socket called = second.accept()) {
             caller.getOutputStream().write(1);
@@ -72,7 +72,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void comes_from_where_the_called_one_finds_the_caller() throws IOException {
+    void source_address_is_the_proxy_address_of_the_caller() throws IOException {
         try (Socket caller = call();
                 Socket called = second.accept()) {
             assertThat(called.getInetAddress().getHostAddress()).isEqualTo(FaultProxy.host(2, 1));
@@ -112,7 +112,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void is_late_and_slow_as_told() throws IOException {
+    void applies_the_configured_delay_and_bandwidth_limit() throws IOException {
         try (Socket caller = call();
                 Socket called = second.accept()) {
             proxy.wire(1, 2).set(new Quality(false, TimeUnit.MILLISECONDS.toNanos(300), 0));
@@ -130,7 +130,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void nobody_there_ends_the_call() throws IOException {
+    void closes_the_connection_if_the_target_is_not_listening() throws IOException {
         second.close();
         try (Socket caller = call()) {
             assertThat(caller.getInputStream().read()).isEqualTo(-1);

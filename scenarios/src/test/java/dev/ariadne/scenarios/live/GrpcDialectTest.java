@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Frames are written out: 3 bytes of length, type, flags, 4 bytes of stream, and what they carry. */
+/** Frames are written in hexadecimal: length (3 bytes), type, flags, stream ID (4 bytes) and payload. */
 class GrpcDialectTest {
     private static final String SETTINGS = "000000 04 00 00000000";
     private static final String PING = "000008 06 00 00000000 0102030405060708";
@@ -19,14 +19,14 @@ class GrpcDialectTest {
     private static final String MESSAGE = "000005 00 00 00000001 0000000000";
     private static final String TRAILERS = "000001 01 05 00000001 88";
 
-    /** In hexadecimal. */
+    /** The frames that the client sent, in hexadecimal. */
     private final List<String> sent = new ArrayList<>();
 
     private final GrpcDialect dialect = new GrpcDialect(
             frames -> sent.add(HexFormat.of().formatHex(Bytes.copyOf(frames).toByteArray())));
 
     @Test
-    void a_call_is_answered_when_its_stream_ends_after_a_message() throws IOException {
+    void a_call_succeeds_when_its_stream_ends_after_a_message() throws IOException {
         dialect.prepare(ByteBuffer.wrap(GrpcDialect.call("/a.B/C", new byte[3])));
 
         assertThat(dialect.read(bytes(SETTINGS + HEADERS + MESSAGE + "0000"))).isEqualTo(Answer.UNDER_WAY);
@@ -53,7 +53,7 @@ class GrpcDialectTest {
     }
 
     @Test
-    void pings_are_answered_with_what_they_carry() throws IOException {
+    void pings_are_acknowledged_with_their_payload() throws IOException {
         dialect.read(bytes(PING));
 
         assertThat(sent).last().isEqualTo("000008" + "06" + "01" + "00000000" + "0102030405060708");

@@ -14,7 +14,7 @@ class JvmLogTest {
     Path directory;
 
     @Test
-    void what_is_read_is_what_jvms_write() throws Exception {
+    void parses_heap_usage_and_pauses() throws Exception {
         Files.writeString(directory.resolve("jvm-7.log"), """
                 [1000000ns] Using G1
                 [5000000ns] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 25M->3M(512M) 1.5ms
@@ -25,13 +25,14 @@ class JvmLogTest {
         JvmLog log = JvmLog.read(directory, 7);
         assertThat(log.usedMiBMax()).isEqualTo(25);
         assertThat(log.leftMiBMax()).isEqualTo(4);
-        assertThat(log.pauses()).containsExactly(new Stretch(3_500_000, 5_100_000), new Stretch(6_999_000, 7_000_000));
+        assertThat(log.pauses())
+                .containsExactly(new TimeInterval(3_500_000, 5_100_000), new TimeInterval(6_999_000, 7_000_000));
         assertThat(log.pauseMax()).isEqualTo(1_600_000);
     }
 
-    /** As this very JVM is asked to, so that it is noticed if another one writes something else. */
+    /** Uses the log of a real JVM, so that the test fails if a JDK changes the format. */
     @Test
-    void this_jvm_writes_it_like_that() throws Exception {
+    void parses_the_log_format_of_the_current_jdk() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx32m",

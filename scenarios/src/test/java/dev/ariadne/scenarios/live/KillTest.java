@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three processes on loopback, and {@code kill -9}. What the system's page cache and socket buffers hold survives this, so faults
- * that need a power failure or an unlucky instant are for the simulation to find; this shows that the real parts do the same.
+ * Kills three real processes on loopback with {@code kill -9}. The page cache and socket buffers survive that, so only
+ * the simulation can find bugs that need a power failure or precise timing. This test shows that the real components
+ * behave like the simulated ones.
  */
 @Tag("live")
 @Timeout(180)
@@ -30,7 +31,7 @@ class KillTest {
     private static final int CLIENTS = 12;
     private static final int MORE = 100;
 
-    /** Tells what hangs from three JVMs that start beside fifteen busy processes, which takes them nine seconds. */
+    /** Long enough to distinguish a hang from a slow start: next to 15 busy processes, three JVMs need 9 s to start. */
     private static final long DEADLINE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final long STEP_BUDGET = 5_000_000;

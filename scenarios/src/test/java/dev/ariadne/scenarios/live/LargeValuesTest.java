@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** That what a log costs in memory does not depend on how large values are. */
+/** Checks that the log's memory usage does not depend on the size of the values. */
 @Tag("live")
 class LargeValuesTest {
-    /** More than the heap of a small node has mebibytes. */
+    /** At 1 MiB per value, this exceeds the heap of a small node. */
     private static final int PUTS = 300;
 
     @TempDir
@@ -30,7 +30,7 @@ class LargeValuesTest {
 
     @Test
     @Timeout(120)
-    void a_small_node_takes_more_than_its_memory_in_puts_of_the_largest_values_and_starts_again() throws Exception {
+    void node_accepts_more_data_than_its_heap_holds_and_restarts() throws Exception {
         byte[] value = new byte[KvOperation.VALUE_BYTES_MAX];
         try (LiveCluster cluster = new LiveCluster(directory, 1, NodeCommand.class.getName())) {
             cluster.startAll();

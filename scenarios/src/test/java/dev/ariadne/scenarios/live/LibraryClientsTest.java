@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LibraryClientsTest {
     @Test
-    void all_clients_ask_at_once_and_their_failures_are_counted() throws Exception {
+    void clients_call_concurrently_and_failures_are_counted() throws Exception {
         List<CompletableFuture<String>> asked = new ArrayList<>();
         Callable<CompletableFuture<?>> call = () -> {
             CompletableFuture<String> answer = new CompletableFuture<>();
@@ -33,7 +33,7 @@ class LibraryClientsTest {
     }
 
     @Test
-    void a_directory_without_jetcd_is_refused_with_the_way_to_get_it(@TempDir Path empty) {
+    void missing_jetcd_is_reported_with_the_command_that_installs_it(@TempDir Path empty) {
         for (Path directory : List.of(empty, empty.resolve("missing"))) {
             assertThatThrownBy(() -> new Jetcd(directory))
                     .hasMessageStartingWith("no jetcd in " + directory + "; `mvn -f scenarios/jetcd.xml`");

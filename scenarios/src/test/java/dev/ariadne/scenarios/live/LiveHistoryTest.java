@@ -21,7 +21,7 @@ class LiveHistoryTest {
     }
 
     @Test
-    void judges_what_happens_at_once() {
+    void checks_each_operation_when_it_completes() {
         LiveHistory history = new LiveHistory(1, 1_000);
         String key = history.key(0);
         put(history, key, "a");
@@ -32,7 +32,7 @@ class LiveHistoryTest {
     }
 
     @Test
-    void an_update_without_an_answer_may_take_effect_later() {
+    void an_indeterminate_update_may_take_effect_later() {
         LiveHistory history = new LiveHistory(1, 1_000);
         String key = history.key(0);
         history.end(history.begin(1, key, "put", "a"), Outcome.UNKNOWN, null);
@@ -43,7 +43,7 @@ class LiveHistoryTest {
     }
 
     @Test
-    void forgets_whole_keys_only_and_those_in_use_never() {
+    void discards_only_whole_keys_that_are_no_longer_in_use() {
         LiveHistory history = new LiveHistory(2, 500);
         for (int i = 0; i < 5_000; i++) {
             put(history, history.key(i), "v" + i);
@@ -58,7 +58,7 @@ class LiveHistoryTest {
     }
 
     @Test
-    void a_key_with_an_operation_under_way_is_kept_until_that_ends() {
+    void a_key_is_retained_while_it_has_an_operation_in_flight() {
         LiveHistory history = new LiveHistory(1, 100);
         String old = history.key(0);
         LiveHistory.Begun open = history.begin(1, old, "put", "a");
@@ -73,7 +73,7 @@ class LiveHistoryTest {
     }
 
     @Test
-    void what_is_wrong_is_never_forgotten() {
+    void a_key_with_a_violation_is_never_discarded() {
         LiveHistory history = new LiveHistory(1, 100);
         String wrong = history.key(0);
         put(history, wrong, "a");

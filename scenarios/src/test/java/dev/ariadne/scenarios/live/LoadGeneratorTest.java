@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class LoadGeneratorTest {
     @Test
-    void each_request_is_answered_once() throws IOException {
-        try (SilentServer server = new SilentServer();
+    void each_request_gets_one_response() throws IOException {
+        try (NoOpServer server = new NoOpServer();
                 LoadGenerator clients = new LoadGenerator(server.address(), 3, StoreRequests.puts(10))) {
             Load load = clients.run(Long.MAX_VALUE, 1_000);
             assertThat(load.operations()).isEqualTo(1_000);
@@ -28,7 +28,7 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void who_speaks_something_else_is_quoted() throws Exception {
+    void a_response_that_is_not_http_is_quoted_in_the_error() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LoadGenerator clients =
                         new LoadGenerator(new Address("127.0.0.1", server.getLocalPort()), 1, StoreRequests.puts(10));
@@ -42,7 +42,7 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void a_server_that_goes_away_ends_the_run() throws IOException {
+    void a_closed_connection_fails_the_run() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LoadGenerator clients =
                         new LoadGenerator(new Address("127.0.0.1", server.getLocalPort()), 1, StoreRequests.puts(10))) {
@@ -52,7 +52,7 @@ class LoadGeneratorTest {
         }
     }
 
-    /** Once it has been asked. */
+    /** Waits for a request, then sends a response that is not HTTP. */
     private static void answer(Socket client) {
         try {
             assertThat(client.getInputStream().read()).isPositive();

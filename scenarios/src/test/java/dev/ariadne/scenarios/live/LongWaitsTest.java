@@ -10,17 +10,17 @@ class LongWaitsTest {
     private final LongWaits waits = new LongWaits();
 
     @Test
-    void clients_that_wait_at_the_same_time_wait_once() {
+    void overlapping_waits_count_as_one() {
         waits.answered(100 * MILLI, 60 * MILLI);
         waits.answered(110 * MILLI, 80 * MILLI);
         waits.answered(111 * MILLI, 70 * MILLI);
         waits.answered(300 * MILLI, 90 * MILLI);
         assertThat(waits.longestFirst())
-                .containsExactly(new Stretch(210 * MILLI, 300 * MILLI), new Stretch(30 * MILLI, 110 * MILLI));
+                .containsExactly(new TimeInterval(210 * MILLI, 300 * MILLI), new TimeInterval(30 * MILLI, 110 * MILLI));
     }
 
     @Test
-    void a_short_wait_is_none() {
+    void short_waits_are_ignored() {
         waits.answered(100 * MILLI, 49 * MILLI);
         assertThat(waits.longestFirst()).isEmpty();
     }

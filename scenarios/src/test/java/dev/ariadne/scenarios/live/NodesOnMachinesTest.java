@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 
-/** The store as {@code ./ariadne node} starts it, with its threads, its TCP transport, its log and its front for HTTP. */
+/**
+ * Simulates the store as {@code ./ariadne node} starts it, with its real threads, TCP transport, log and HTTP server.
+ */
 @Tag("live")
 class NodesOnMachinesTest {
     private static final int NODES = 3;
@@ -24,7 +26,7 @@ class NodesOnMachinesTest {
     private final Recorder recorder = new Recorder();
 
     @SimTest(seeds = 2)
-    void what_clients_see_of_three_nodes_is_linearizable(Sim sim) {
+    void history_of_a_three_node_cluster_is_linearizable(Sim sim) {
         StoreMachines.start(sim, NODES);
         for (int client = 1; client <= CLIENTS; client++) {
             int process = client;

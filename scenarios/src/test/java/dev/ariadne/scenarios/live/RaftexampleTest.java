@@ -33,8 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every command in {@code docs/raftexample.md}, {@code docs/http.md} and {@code docs/security.md}, in its order, as it stands there but for the ports: nodes are
- * processes, and all else is run by the shell. What a command prints must be what stands below it. Code in Java runs, too, beside the same nodes.
+ * Runs every command in {@code docs/raftexample.md}, {@code docs/http.md} and {@code docs/security.md} in order,
+ * changing only the ports. Nodes run as processes, and all other commands run in a shell. Each command's output must
+ * match the text below it. The Java examples run against the same nodes.
  */
 @Tag("live")
 @Timeout(240)
@@ -48,10 +49,10 @@ class RaftexampleTest {
 
     private static final String JAVA = "```java";
 
-    /** What {@code docs/security.md} takes over from {@code docs/http.md}. */
+    /** The number of lines of Java that {@code docs/security.md} reuses from {@code docs/http.md}. */
     private static final int LINES_TAKEN_OVER = 2;
 
-    /** A line that begins with {@code $} or {@code #}, and the lines below it; or {@link #JAVA}, and code. */
+    /** A line that begins with {@code $} or {@code #} and the output below it, or {@link #JAVA} and a code block. */
     private record Step(String line, List<String> output) {}
 
     @TempDir
@@ -60,7 +61,7 @@ class RaftexampleTest {
     private final Map<String, Process> nodes = new TreeMap<>();
 
     @BeforeEach
-    void curl_is_there() throws Exception {
+    void requireTools() throws Exception {
         assumeThat(Path.of("/bin/bash")).isExecutable();
         List<String> missing = new ArrayList<>(List.of("curl", "od", "head", "openssl"));
         for (String tool : List.copyOf(missing)) {
@@ -74,7 +75,7 @@ class RaftexampleTest {
     }
 
     @AfterEach
-    void stop_all() throws InterruptedException {
+    void stopNodes() throws InterruptedException {
         for (Process node : nodes.values()) {
             node.destroyForcibly().waitFor();
         }
@@ -82,7 +83,7 @@ class RaftexampleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raftexample.md", "http.md", "security.md"})
-    void every_command_does_what_the_page_says(String page) throws Exception {
+    void every_documented_command_prints_the_documented_output(String page) throws Exception {
         String text = Files.readString(PAGES.resolve(page));
         if (page.equals("security.md")) {
             text = text.replace(JAVA, JAVA + "\n" + takenOver());
@@ -147,7 +148,7 @@ class RaftexampleTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Those of the page may be taken; and two runs of this test at once are two clusters. */
+    /** Replaces the page's ports with free ones. They may be in use, for example by a concurrent run of this test. */
     private static String withOtherPorts(String page) throws IOException {
         Map<String, String> others = new TreeMap<>();
         int candidate = ThreadLocalRandom.current().nextInt(12_000, 31_000);
@@ -192,7 +193,7 @@ class RaftexampleTest {
         }
     }
 
-    /** Once there is a leader: until then it is asked again. */
+    /** Repeats a command until it prints the expected output, because a leader may not have been elected yet. */
     private void prints(Step step) throws Exception {
         String expected = "0\n" + String.join("\n", step.output());
         Pattern pattern = Pattern.compile(Pattern.quote(expected).replace("...", "\\E.*\\Q"));
@@ -207,7 +208,7 @@ class RaftexampleTest {
         }
     }
 
-    /** The exit code, and what was printed to standard output. */
+    /** Runs a shell command, and returns its exit code followed by its standard output. */
     private String run(String command) throws Exception {
         Path out = directory.resolve("out");
         String launcher = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 
-/** A busy leader sends entries to one follower at intervals. That must not keep clients waiting when the other one stalls. */
+/**
+ * A busy leader sends entries to one follower only at intervals. Clients must not wait when the other follower stalls.
+ */
 @Tag("live")
 class StalledFollowerTest {
     private static final int ROUNDS = 6;
@@ -26,7 +28,7 @@ class StalledFollowerTest {
     private final AtomicLong longest = new AtomicLong();
 
     @SimTest(seeds = 2)
-    void puts_go_on_whichever_follower_stalls(Sim sim) {
+    void puts_continue_when_either_follower_stalls(Sim sim) {
         List<Machine> nodes = StoreMachines.start(sim, 3);
         sim.runFor(Duration.ofSeconds(8));
         sim.machine("client").run(this::work);

@@ -16,7 +16,7 @@ class StoreFiguresTest {
     private final StoreFigures figures = new StoreFigures();
 
     @Test
-    void ratios_are_of_the_same_round_and_of_what_both_stores_do() {
+    void ratios_compare_the_same_round_and_only_shared_operations() {
         add(new Case("ours", "put", 64), 900, 200, 400);
         add(new Case("theirs", "put", 64), 300, 100, 50);
         add(new Case("ours", "lease get", 64), 1, 2, 3);
@@ -39,7 +39,7 @@ class StoreFiguresTest {
     }
 
     @Test
-    void turns_add_up() {
+    void results_of_turns_are_summed() {
         Measured both = second(1_000).plus(second(100));
         assertThat(both.load().perSecond()).isEqualTo(550);
         assertThat(both.load().millis(50)).isCloseTo(1, within(0.01));
@@ -53,7 +53,7 @@ class StoreFiguresTest {
         }
     }
 
-    /** Of one client. */
+    /** Returns the result of one client that runs for one second. */
     private static Measured second(long operations) {
         Histogram latencies = new Histogram(3);
         latencies.recordValueWithCount(1_000_000_000 / operations, operations);

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Simulated machines that run the store as {@code ./ariadne node} starts it, and a client of theirs. */
+/** Runs the store on simulated machines as {@code ./ariadne node} starts it, and provides an HTTP client for it. */
 final class StoreMachines {
-    /** Where a node has its files. */
+    /** A node's data directory. */
     static final String DATA = "/data";
 
     private StoreMachines() {}
@@ -35,7 +35,7 @@ final class StoreMachines {
         return machines;
     }
 
-    /** Writes the value, or reads if there is none; a key that was never written is read as null. */
+    /** Writes the value, or reads the path if {@code value} is null. Reading an absent key returns null. */
     static @Nullable String call(int node, String path, @Nullable String value) throws IOException {
         URL url = new URL("http://n" + node + ":9121/" + path);
         HttpURLConnection connection = (HttpURLConnection) url.openConnection();

@@ -17,10 +17,10 @@ class StoreSoakTest {
     @TempDir
     Path directory;
 
-    /** What it says for very many, it says for few. */
+    /** A short run prints the same report as a long one. */
     @Test
     @Timeout(120)
-    void memory_waits_disks_and_a_restart_are_told() throws Exception {
+    void reports_memory_latency_disk_usage_and_restart_time() throws Exception {
         StringWriter said = new StringWriter();
         StoreSoak.Options options =
                 new StoreSoak.Options(directory, 5_000, true, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A few seconds of torture, and that it finds what is wrong. */
+/** Runs {@link Torture} for a few seconds, and checks that it detects data loss. */
 @Tag("live")
 @Timeout(120)
 class TortureTest {
-    /** Other tests may keep the machine busy, and how soon is not for them to say. */
+    /** A generous limit, because other tests may keep the computer busy. */
     private static final long BACK_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     @TempDir
@@ -34,7 +34,7 @@ class TortureTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     @Test
-    void nothing_is_found_and_the_run_is_kept() throws Exception {
+    void a_correct_cluster_passes_and_the_results_are_saved() throws Exception {
         assumeThat(FaultProxy.isPossible()).as("loopback addresses for a proxy").isTrue();
         assertThat(torture(6, List.of("isolate-leader", "kill-leader", "replace"), false))
                 .as("%s", lines)
@@ -50,7 +50,7 @@ class TortureTest {
         replays(PlanText.read(Files.readString(directory.resolve("faults.plan"))));
     }
 
-    /** What went wrong for real goes wrong in the simulation. */
+    /** Checks that the simulator can replay the faults of the real run. */
     private static void replays(Plan plan) {
         assertThat(plan.faults()).isNotEmpty();
         assertThat(Run.of(plan, new Trace()).violation())
@@ -59,15 +59,15 @@ class TortureTest {
     }
 
     @Test
-    void disks_that_lose_what_they_promised_are_found_out() throws Exception {
+    void lost_acknowledged_writes_are_detected() throws Exception {
         assertThat(torture(20, List.of("kill-all"), true)).as("%s", lines).isFalse();
         assertThat(lines).anyMatch(line -> line.contains("not linearizable"));
         assertThat(directory.resolve("report.html")).content().contains("<svg");
-        assertThat(directory.resolve("nodes")).as("what there is to look into").isDirectory();
+        assertThat(directory.resolve("nodes")).as("data of a failed run").isDirectory();
     }
 
     @Test
-    void kinds_of_faults_that_there_are_not_are_refused() {
+    void unknown_fault_kinds_are_rejected() {
         assertThat(catchThrowable(() -> torture(1, List.of("kill-everybody"), false)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("kill-everybody");

@@ -21,7 +21,7 @@ class WrongClockTest {
     private final WrongClock clock = new WrongClock(file, () -> truth);
 
     @Test
-    void drifts_and_skips_from_where_it_is() {
+    void drift_and_jumps_apply_from_the_current_reading() {
         long begin = clock.getAsLong();
         truth += 100;
         assertThat(clock.getAsLong()).isEqualTo(begin + 100);
@@ -40,7 +40,7 @@ class WrongClockTest {
     }
 
     @Test
-    void what_skipped_before_it_was_made_does_not_count() {
+    void jumps_before_the_clock_was_created_are_ignored() {
         file.putLong(8, 7_000);
         WrongClock later = new WrongClock(file, () -> truth);
         long begin = later.getAsLong();
@@ -49,7 +49,7 @@ class WrongClockTest {
     }
 
     @Test
-    void is_ruled_through_a_file(@TempDir Path directory) throws Exception {
+    void is_controlled_through_a_file(@TempDir Path directory) throws Exception {
         Path rules = directory.resolve("clock");
         WrongClock.Ruler ruler = WrongClock.ruler(rules);
         var ruled = WrongClock.ruledBy(rules);
@@ -59,11 +59,11 @@ class WrongClockTest {
         assertThat(ruled.getAsLong()).isEqualTo(begin + 3_000_000_000L);
     }
 
-    /** A node whose ticks last for weeks by a clock that is right. */
+    /** Starts a node whose ticks last for weeks on an undistorted clock. */
     public static final class Sluggish {
         private Sluggish() {}
 
-        /** @param flags of a node */
+        /** @param flags the node's command-line flags */
         public static void main(String[] flags) {
             List<String> all = new ArrayList<>(List.of("--tick-millis", "2000000000"));
             all.addAll(Arrays.asList(flags));
@@ -74,7 +74,7 @@ class WrongClockTest {
     @Test
     @Timeout(60)
     @Tag("live")
-    void a_node_goes_by_it(@TempDir Path directory) throws Exception {
+    void a_node_uses_the_distorted_clock(@TempDir Path directory) throws Exception {
         try (LiveCluster cluster = new LiveCluster(directory, 1, Sluggish.class.getName())) {
             WrongClock.Ruler ruler = cluster.ruler(1);
             Process node = cluster.start(1);

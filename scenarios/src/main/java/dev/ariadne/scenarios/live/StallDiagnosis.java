@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What happened in the nodes while a client waited: what it waited for is among it. */
-final class Surroundings {
+/** Attributes a client's long wait to the JVM pauses and snapshots that coincided with it on the nodes. */
+final class StallDiagnosis {
     private final int leader;
-    private final Map<Integer, List<Stretch>> pauses = new TreeMap<>();
-    private final Map<Integer, List<Stretch>> snapshots = new TreeMap<>();
+    private final Map<Integer, List<TimeInterval>> pauses = new TreeMap<>();
+    private final Map<Integer, List<TimeInterval>> snapshots = new TreeMap<>();
 
-    /** @param leader whom the clients asked */
-    Surroundings(int leader, Map<Integer, JvmLog> logs, DirectoryWatch disks) {
+    /** @param leader the node to which the clients sent their requests */
+    StallDiagnosis(int leader, Map<Integer, JvmLog> logs, DirectoryWatch disks) {
         this.leader = leader;
         logs.forEach((id, log) -> {
             pauses.put(id, log.pauses());
@@ -21,18 +21,18 @@ final class Surroundings {
         });
     }
 
-    /** The likely reason of a wait. */
-    String cause(Stretch wait) {
+    /** Returns the likely cause of a wait. */
+    String cause(TimeInterval wait) {
         if (2 * wait.covered(pauses.getOrDefault(leader, List.of())) >= wait.nanos()) {
             return "during most of which the leader's JVM paused";
         }
         boolean isBesideSnapshot =
                 snapshots.values().stream().flatMap(List::stream).anyMatch(wait::meets);
-        return isBesideSnapshot ? "beside a snapshot" : "for neither of these reasons";
+        return isBesideSnapshot ? "during a snapshot" : "for neither of these reasons";
     }
 
-    /** All that is known. */
-    String tell(Stretch wait) {
+    /** Describes each node's pauses and snapshots during a wait. */
+    String describe(TimeInterval wait) {
         List<String> all = new ArrayList<>();
         pauses.forEach((id, paused) -> all.add(String.format(
                 Locale.ROOT,

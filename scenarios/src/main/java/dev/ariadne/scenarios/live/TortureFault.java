@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.live;
 
 import java.util.Locale;
 
-/** The kinds of things that torture does to a cluster. */
-enum Strike {
+/** The kinds of faults that {@link Torture} injects. */
+enum TortureFault {
     KILL_LEADER("kill -9 of the leader"),
     KILL_MINORITY("kill -9 of a minority"),
     KILL_ALL("kill -9 of all"),
@@ -12,8 +12,8 @@ enum Strike {
     ISOLATE_LEADER("the leader cut off"),
     PARTITION("a minority cut off"),
     ONE_WAY("links cut one way"),
-    SLOW_LINKS("late and slow links"),
-    WRONG_CLOCKS("clocks that go wrong"),
+    SLOW_LINKS("delayed and throttled links"),
+    WRONG_CLOCKS("drifting clocks"),
     SKIPPED_CLOCK("a clock that skips ahead"),
     FULL_DISK("a full disk"),
     ROLLING_RESTART("a rolling restart"),
@@ -21,7 +21,7 @@ enum Strike {
 
     private final String summary;
 
-    Strike(String summary) {
+    TortureFault(String summary) {
         this.summary = summary;
     }
 
@@ -29,12 +29,12 @@ enum Strike {
         return summary;
     }
 
-    /** Whether it takes a proxy between the nodes. */
+    /** Returns whether the fault requires a proxy between the nodes. */
     boolean needsLinks() {
         return this == ISOLATE_LEADER || this == PARTITION || this == ONE_WAY || this == SLOW_LINKS;
     }
 
-    /** Whether a majority goes on without a change, so that the service has to be back while it lasts. */
+    /** Returns whether a majority is unaffected, so that the service must recover while the fault is still active. */
     boolean leavesQuorum() {
         return switch (this) {
             case KILL_LEADER,
@@ -45,12 +45,13 @@ enum Strike {
                     PARTITION,
                     WRONG_CLOCKS,
                     SKIPPED_CLOCK -> true;
-            // the last three are over when they return, and in between the service comes and goes
+            // A rolling restart or replacement has ended when its injection returns. During those, and with a full
+            // disk, the service is intermittent.
             case KILL_ALL, ONE_WAY, SLOW_LINKS, FULL_DISK, ROLLING_RESTART, REPLACE -> false;
         };
     }
 
-    /** As people write it. */
+    /** Returns the name used on the command line. */
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

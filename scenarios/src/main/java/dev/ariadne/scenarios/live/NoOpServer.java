@@ -14,8 +14,8 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** Answers 204 to whatever arrives, on one thread: how fast {@link LoadGenerator} is against what costs nothing. */
-final class SilentServer implements Closeable {
+/** A single-threaded server that responds 204 to everything. It measures the overhead of {@link LoadGenerator}. */
+final class NoOpServer implements Closeable {
     private static final byte[] ANSWER = "HTTP/1.1 204 No Content\r\n\r\n".getBytes(ISO_8859_1);
 
     private final Selector selector = Selector.open();
@@ -26,7 +26,7 @@ final class SilentServer implements Closeable {
     private final Thread thread = new Thread(this::run, "silent-server");
     private volatile boolean closed;
 
-    SilentServer() throws IOException {
+    NoOpServer() throws IOException {
         server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         server.configureBlocking(false);
         server.register(selector, SelectionKey.OP_ACCEPT);
@@ -57,7 +57,7 @@ final class SilentServer implements Closeable {
                 selector.selectedKeys().clear();
             }
         } catch (IOException gone) {
-            return; // who measures sees that no more answers come
+            return; // the load generator notices that responses have stopped
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Begins and ends {@link Strike}s; who is met follows from a seed, and from who leads. */
-final class Striker {
+/** Starts and ends each {@link TortureFault}. The affected nodes depend on the seed and on the current leader. */
+final class FaultInjector {
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
     private static final long SERVES_NANOS_MAX = Duration.ofSeconds(60).toNanos();
     private static final long NOTICES_NANOS_MAX = Duration.ofSeconds(3).toNanos();
@@ -26,12 +26,12 @@ final class Striker {
     private static final long SKIP_NANOS_MIN = Duration.ofMillis(500).toNanos();
     private static final long SKIP_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
-    /** So that elections take hardly longer, by the clocks of those who wait for them. */
+    /** A moderate slowdown, so that the node's election timeout does not become much longer. */
     private static final long SLOW_PPM = -250_000;
 
     private static final long FAST_PPM = 333_333;
 
-    /** Much less than what is appended in a second; more would leave no log. */
+    /** Much less than the log grows in a second. Cutting more would leave no log. */
     private static final int PLANTED_BYTES = 4 << 10;
 
     private final LiveCluster cluster;
@@ -39,12 +39,12 @@ final class Striker {
     private final SplittableRandom random;
     private final boolean plant;
 
-    /** The disk that can be filled, and whose it is; null for none. */
+    /** The disk that can be filled, or null if there is none. It belongs to node {@link #diskOf}. */
     private final @Nullable SmallDisk disk;
 
     private final int diskOf;
 
-    Striker(
+    FaultInjector(
             LiveCluster cluster,
             LiveNemesis nemesis,
             SplittableRandom random,
@@ -59,27 +59,27 @@ final class Striker {
         this.diskOf = diskOf;
     }
 
-    /** Returns whom it meets, in words. */
-    String begin(Strike strike) throws IOException, InterruptedException {
+    /** Starts a fault, and returns a description of the affected nodes. */
+    String begin(TortureFault strike) throws IOException, InterruptedException {
         switch (strike) {
             case KILL_LEADER, KILL_MINORITY, KILL_ALL -> {
-                Set<Integer> met = whom(strike);
-                for (int id : met) {
+                Set<Integer> targets = targetsOf(strike);
+                for (int id : targets) {
                     nemesis.kill(id);
                 }
-                return strike == Strike.KILL_ALL ? "" : names(met);
+                return strike == TortureFault.KILL_ALL ? "" : names(targets);
             }
             case PAUSE_LEADER, PAUSE_MINORITY -> {
-                Set<Integer> met = whom(strike);
-                for (int id : met) {
+                Set<Integer> targets = targetsOf(strike);
+                for (int id : targets) {
                     nemesis.pause(id);
                 }
-                return names(met);
+                return names(targets);
             }
             case ISOLATE_LEADER, PARTITION -> {
-                Set<Integer> met = whom(strike);
-                nemesis.partition(met);
-                return names(met);
+                Set<Integer> targets = targetsOf(strike);
+                nemesis.partition(targets);
+                return names(targets);
             }
             case ONE_WAY -> {
                 return cutOneWay();
@@ -94,10 +94,10 @@ final class Striker {
                 return letDrift(minority());
             }
             case SKIPPED_CLOCK -> {
-                int met = any();
+                int target = any();
                 long nanos = random.nextLong(SKIP_NANOS_MIN, SKIP_NANOS_MAX);
-                nemesis.skipClock(met, nanos);
-                return names(Set.of(met)) + " by " + Duration.ofNanos(nanos).toMillis() + " ms";
+                nemesis.skipClock(target, nanos);
+                return names(Set.of(target)) + " by " + Duration.ofNanos(nanos).toMillis() + " ms";
             }
             case FULL_DISK -> {
                 nemesis.fill(diskOf, verifyNotNull(disk));
@@ -112,18 +112,18 @@ final class Striker {
                 return "";
             }
             case REPLACE -> {
-                int met = any();
-                nemesis.replace(met);
-                return names(Set.of(met));
+                int target = any();
+                nemesis.replace(target);
+                return names(Set.of(target));
             }
         }
         throw new AssertionError(strike);
     }
 
-    void end(Strike strike) throws IOException, InterruptedException {
-        if (strike == Strike.FULL_DISK) {
+    void end(TortureFault strike) throws IOException, InterruptedException {
+        if (strike == TortureFault.FULL_DISK) {
             nemesis.drain(diskOf, verifyNotNull(disk));
-        } else if (strike == Strike.KILL_ALL && plant) {
+        } else if (strike == TortureFault.KILL_ALL && plant) {
             for (int id : cluster.members()) {
                 LogTail.cut(cluster.data(id), PLANTED_BYTES);
             }
@@ -131,7 +131,7 @@ final class Striker {
         nemesis.healAll();
     }
 
-    private Set<Integer> whom(Strike strike) throws InterruptedException {
+    private Set<Integer> targetsOf(TortureFault strike) throws InterruptedException {
         return switch (strike) {
             case KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER ->
                 Set.of(cluster.leader().map(leader -> (int) leader.value()).orElseGet(this::any));
@@ -156,17 +156,17 @@ final class Striker {
     }
 
     private String cutOneWay() {
-        int met = any();
+        int target = any();
         boolean deaf = random.nextBoolean();
         List<Direction> directions = new ArrayList<>(LiveNemesis.directions(cluster.members()));
-        directions.removeIf(direction -> (deaf ? direction.to() : direction.from()) != met);
+        directions.removeIf(direction -> (deaf ? direction.to() : direction.from()) != target);
         nemesis.cut(directions);
-        return "node " + met + (deaf ? " hears nothing" : " is not heard");
+        return "node " + target + (deaf ? " hears nothing" : " is not heard");
     }
 
-    private String letDrift(Set<Integer> met) throws IOException {
+    private String letDrift(Set<Integer> targets) throws IOException {
         List<String> words = new ArrayList<>();
-        for (int id : met) {
+        for (int id : targets) {
             long ppm = random.nextBoolean() ? FAST_PPM : SLOW_PPM;
             nemesis.drift(id, ppm);
             words.add("node " + id + (ppm > 0 ? " a third too fast" : " a quarter too slow"));
@@ -178,13 +178,13 @@ final class Striker {
         long begin = System.nanoTime();
         while (!cluster.statuses().containsKey(id)) {
             if (System.nanoTime() - begin > SERVES_NANOS_MAX) {
-                throw new IOException("node " + id + " does not serve 60 s after its start; see " + cluster.log(id));
+                throw new IOException("node " + id + " is not serving 60 s after it started; see " + cluster.log(id));
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    /** Whether the node comes upon its full disk, which takes something to write. */
+    /** Waits for the node to report a full disk, which it notices only when it writes. Returns whether it did. */
     private boolean noticed() throws InterruptedException {
         long begin = System.nanoTime();
         while (System.nanoTime() - begin < NOTICES_NANOS_MAX) {
