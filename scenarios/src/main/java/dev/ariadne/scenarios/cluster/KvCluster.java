@@ -302,7 +302,8 @@ public final class KvCluster {
     private Booted boot(Host host) throws IOException {
         Node node = new Node(host);
         servers.put(host.id(), node.server);
-        listener.up(host.id(), node.server); // before the check below, so that the oracles also see a disk that is rejected
+        listener.up(
+                host.id(), node.server); // before the check below, so that the oracles also see a disk that is rejected
         requireKept(node.server.node());
         return node;
     }
@@ -315,9 +316,9 @@ public final class KvCluster {
         for (Map.Entry<Integer, KvServer> other : servers.entrySet()) {
             Promised promised = other.getValue().node().promisedBy(node.identity());
             if (!node.keeps(promised)) {
-                throw new IOException(
-                        "the disk of node " + node.id() + WENT_BACK + ": node " + other.getKey() + " has recorded "
-                                + promised + ", but the disk holds only " + node.status().last() + " in term " + node.term());
+                throw new IOException("the disk of node " + node.id() + WENT_BACK + ": node " + other.getKey()
+                        + " has recorded " + promised + ", but the disk holds only "
+                        + node.status().last() + " in term " + node.term());
             }
         }
     }

@@ -31,7 +31,13 @@ final class CommitOracle {
 
     void committed(int node, RaftEvent.Committed e) {
         NodeView seen = view.node(node);
-        view.require(e.to() > seen.commit, "CommitMonotonic", node, "moves its commit index to %s from %s", e.to(), seen.commit);
+        view.require(
+                e.to() > seen.commit,
+                "CommitMonotonic",
+                node,
+                "moves its commit index to %s from %s",
+                e.to(),
+                seen.commit);
         check(node, e.from() + 1, e.to());
         boolean earlier = seen.leads()
                 && seen.log != null
@@ -53,18 +59,30 @@ final class CommitOracle {
             if (index == committedLog.last() + 1) {
                 committedLog.add(link, seen.term);
             } else if (index > committedLog.last()) {
-                view.report("CommittedStays", node, "commits index " + index + " before any node committed " + (index - 1));
+                view.report(
+                        "CommittedStays", node, "commits index " + index + " before any node committed " + (index - 1));
             } else {
                 Link first = committedLog.get(index);
                 view.require(
-                        first.isSameAs(link), "CommittedStays", node, "commits %s, but %s was committed at that index", link.id(), first.id());
+                        first.isSameAs(link),
+                        "CommittedStays",
+                        node,
+                        "commits %s, but %s was committed at that index",
+                        link.id(),
+                        first.id());
             }
         }
     }
 
     void restored(int node, EntryId last) {
         NodeView seen = view.node(node);
-        view.require(last.index() > seen.commit, "CommitMonotonic", node, "installs snapshot %s, which does not advance its commit index %s", last, seen.commit);
+        view.require(
+                last.index() > seen.commit,
+                "CommitMonotonic",
+                node,
+                "installs snapshot %s, which does not advance its commit index %s",
+                last,
+                seen.commit);
         seen.commit = last.index();
     }
 
@@ -76,6 +94,12 @@ final class CommitOracle {
         }
         Link link = view.committedLog().get(last);
         boolean holds = log.holds(last) && log.get(last).isSameAs(link);
-        view.require(holds, "LeaderCompleteness", node, "leads term %s without entry %s, which was committed in an earlier term", term, link.id());
+        view.require(
+                holds,
+                "LeaderCompleteness",
+                node,
+                "leads term %s without entry %s, which was committed in an earlier term",
+                term,
+                link.id());
     }
 }

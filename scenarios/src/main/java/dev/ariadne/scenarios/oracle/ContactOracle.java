@@ -78,7 +78,8 @@ final class ContactOracle {
         }
         long missed = contacts.nextWake < 0 ? 0 : (next - contacts.nextWake) / tickNanos;
         contacts.nextWake = next;
-        contacts.ticks += Math.min(missed, electionTicks); // after a pause, the node runs at most this many missed ticks
+        contacts.ticks +=
+                Math.min(missed, electionTicks); // after a pause, the node runs at most this many missed ticks
         if (contacts.hearing != null) {
             contacts.heard.put(contacts.hearing, contacts.ticks);
             contacts.hearing = null;

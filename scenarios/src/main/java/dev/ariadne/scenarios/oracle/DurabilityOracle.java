@@ -118,7 +118,14 @@ final class DurabilityOracle {
         if (image != null) {
             var state = image.hardState();
             boolean kept = state.term() > term || (state.term() == term && candidate.equals(state.vote()));
-            view.require(kept, "DurablePromise", node, "votes for %s in term %s, but its durable state is %s", candidate, term, state);
+            view.require(
+                    kept,
+                    "DurablePromise",
+                    node,
+                    "votes for %s in term %s, but its durable state is %s",
+                    candidate,
+                    term,
+                    state);
             checkAcknowledged(node, image);
         }
     }
@@ -166,7 +173,12 @@ final class DurabilityOracle {
         }
         EntryId id = seen.log.get(index).id();
         view.require(
-                id.term() == seen.term, "DurableCommit", leader, "commits %s by counting replicas, although it leads term %s", id, seen.term);
+                id.term() == seen.term,
+                "DurableCommit",
+                leader,
+                "commits %s by counting replicas, although it leads term %s",
+                id,
+                seen.term);
         Image own = view.image(leader);
         view.met(Situation.COMMITTED_WITHOUT_LEADER, own != null && !DurableImages.holds(own, id));
         checkOnMajority(leader, id, seen.configuration.voters());

@@ -121,7 +121,12 @@ final class DurableImages {
         Image recovered =
                 Recovered.inspect(new BridgedDisk(disk.durableAt(cluster.world().now())));
         Image image = present(node);
-        verify(recovered.equals(image), "node %s would recover %s, but the incremental image is %s", node, recovered, image);
+        verify(
+                recovered.equals(image),
+                "node %s would recover %s, but the incremental image is %s",
+                node,
+                recovered,
+                image);
         return recovered;
     }
 

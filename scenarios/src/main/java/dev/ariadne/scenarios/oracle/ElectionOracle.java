@@ -105,7 +105,13 @@ final class ElectionOracle {
 
     void roleChanged(int node, RaftEvent.RoleChanged e) {
         NodeView seen = view.node(node);
-        view.require(e.term() >= seen.term, "TermMonotonic", node, "moves back to term %s from term %s", e.term(), seen.term);
+        view.require(
+                e.term() >= seen.term,
+                "TermMonotonic",
+                node,
+                "moves back to term %s from term %s",
+                e.term(),
+                seen.term);
         seen.term = e.term();
         seen.role = e.role();
         if (e.role() == Role.CANDIDATE) {
@@ -113,7 +119,13 @@ final class ElectionOracle {
         }
         if (e.role() == Role.LEADER) {
             Integer other = leaders.putIfAbsent(e.term(), node);
-            view.require(other == null, "ElectionSafety", node, "becomes leader of term %s, which node %s already led", e.term(), other);
+            view.require(
+                    other == null,
+                    "ElectionSafety",
+                    node,
+                    "becomes leader of term %s, which node %s already led",
+                    e.term(),
+                    other);
             checkElected(node, seen.configuration, e.term());
             view.met(Situation.ELECTED_WHILE_JOINT, seen.configuration.isJoint());
             view.met(Situation.TWO_LEADERS, view.leaders() > 1);

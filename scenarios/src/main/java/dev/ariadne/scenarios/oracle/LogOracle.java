@@ -74,7 +74,12 @@ final class LogOracle {
         }
         Link link = committedLog.get(base.index());
         view.require(
-                link.id().equals(base), "CommittedStays", node, "its log begins after %s, but %s was committed at that index", base, link.id());
+                link.id().equals(base),
+                "CommittedStays",
+                node,
+                "its log begins after %s, but %s was committed at that index",
+                base,
+                link.id());
         return link;
     }
 
@@ -86,8 +91,14 @@ final class LogOracle {
         }
         if (first <= log.last().id().index()) {
             view.counts().add(Count.LOGS_TRUNCATED, 1);
-            view.require(e.role() != Role.LEADER, "LeaderAppendOnly", node, "overwrites index %s of its own log as leader", first);
-            view.require(first > view.node(node).commit, "CommittedStays", node, "overwrites committed index %s", first);
+            view.require(
+                    e.role() != Role.LEADER,
+                    "LeaderAppendOnly",
+                    node,
+                    "overwrites index %s of its own log as leader",
+                    first);
+            view.require(
+                    first > view.node(node).commit, "CommittedStays", node, "overwrites committed index %s", first);
             if (first <= log.base().id().index()) {
                 return; // these entries are committed, so the check above has reported the violation
             }
@@ -117,8 +128,15 @@ final class LogOracle {
 
     private void append(int node, LogModel log, Entry entry) {
         EntryId last = log.last().id();
-        view.require(entry.index() == last.index() + 1, "LogMatching", node, "appends %s directly after %s", entry.id(), last);
-        view.require(entry.term() >= last.term(), "LogMatching", node, "appends %s directly after %s", entry.id(), last);
+        view.require(
+                entry.index() == last.index() + 1,
+                "LogMatching",
+                node,
+                "appends %s directly after %s",
+                entry.id(),
+                last);
+        view.require(
+                entry.term() >= last.term(), "LogMatching", node, "appends %s directly after %s", entry.id(), last);
         if (view.isViolated()) {
             return;
         }

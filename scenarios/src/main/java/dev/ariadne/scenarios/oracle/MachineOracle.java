@@ -51,7 +51,10 @@ final class MachineOracle {
     void applied(int node, long applied, long digest) {
         long committed = view.committedLog().last();
         if (applied > committed) {
-            view.report("StateMachineSafety", node, "has applied index " + applied + ", but the highest committed index is " + committed);
+            view.report(
+                    "StateMachineSafety",
+                    node,
+                    "has applied index " + applied + ", but the highest committed index is " + committed);
         } else {
             view.require(
                     digest == model().digest(applied),
@@ -186,7 +189,14 @@ final class MachineOracle {
             case FAIL -> times == 0;
             case UNKNOWN -> times <= 1;
         };
-        view.require(right, "Acknowledged", 0, "the write of %s took effect %s times, but its client saw %s", value, times, write);
+        view.require(
+                right,
+                "Acknowledged",
+                0,
+                "the write of %s took effect %s times, but its client saw %s",
+                value,
+                times,
+                write);
     }
 
     /** Returns the value that a put or a successful compare-and-set writes. */

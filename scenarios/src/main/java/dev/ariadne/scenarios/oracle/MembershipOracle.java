@@ -67,7 +67,12 @@ final class MembershipOracle {
 
     void elected(int node) {
         Configuration configuration = view.node(node).configuration;
-        view.require(configuration.isVoter(NodeId.of(node)), "LeaderVotes", node, "becomes leader, but is not a voter in %s", configuration);
+        view.require(
+                configuration.isVoter(NodeId.of(node)),
+                "LeaderVotes",
+                node,
+                "becomes leader, but is not a voter in %s",
+                configuration);
     }
 
     /** Called when a leader appends entries. {@code applied} is the leader's applied index. */
@@ -89,7 +94,8 @@ final class MembershipOracle {
     }
 
     void applied(int node, long applied, KvServer server) {
-        if (applied < restored.getOrDefault(node, 0L) || applied > view.committedLog().last()) {
+        if (applied < restored.getOrDefault(node, 0L)
+                || applied > view.committedLog().last()) {
             return;
         }
         fold();
@@ -106,7 +112,10 @@ final class MembershipOracle {
         AddressBook here = server.node().addresses();
         AddressBook first = contacts.putIfAbsent(applied, here);
         if (first != null && !first.equals(here)) {
-            view.report("Membership", node, "its address book after entry " + applied + " is " + here + ", but other nodes have " + first);
+            view.report(
+                    "Membership",
+                    node,
+                    "its address book after entry " + applied + " is " + here + ", but other nodes have " + first);
         }
     }
 
@@ -190,7 +199,13 @@ final class MembershipOracle {
                 view.counts().add(Count.MEMBERSHIP_CHANGES, isFirst ? 0 : 1);
                 view.counts().add(Count.JOINT_CONFIGURATIONS, after.isJoint() ? 1 : 0);
                 view.require(
-                        overlap(before, after), "Overlap", 0, "entry %s changes the configuration from %s to %s, but their quorums do not overlap", entry.id(), before, after);
+                        overlap(before, after),
+                        "Overlap",
+                        0,
+                        "entry %s changes the configuration from %s to %s, but their quorums do not overlap",
+                        entry.id(),
+                        before,
+                        after);
                 configurations.put(entry.index(), after);
                 view.met(Situation.LEARNER_PROMOTED, before.learners().stream().anyMatch(after::isVoter));
                 view.met(Situation.VOTER_DEMOTED, before.voters().stream().anyMatch(after::isLearner));

@@ -7,7 +7,9 @@ import java.util.Map;
 public final class Promises {
     private static final ImmutableMap<String, String> SENTENCES = ImmutableMap.ofEntries(
             Map.entry("AckStays", "An acknowledged entry stays on the node's disk until a later leader replaces it."),
-            Map.entry("Acknowledged", "An acknowledged write takes effect exactly once, and a rejected write never does."),
+            Map.entry(
+                    "Acknowledged",
+                    "An acknowledged write takes effect exactly once, and a rejected write never does."),
             Map.entry("AcknowledgedTold", "A follower acknowledges only entries that its leader has sent or matched."),
             Map.entry("Agreement", "After all faults end, all servers converge to the same state."),
             Map.entry("Answered", "Every response to a client reflects committed entries and matches the model."),
@@ -19,7 +21,8 @@ public final class Promises {
             Map.entry("CommitTold", "A follower commits only entries that its leader reported as committed."),
             Map.entry("CommittedStays", "A committed entry is never removed or replaced on any node."),
             Map.entry("Durability", "Data that is visible on all servers survives when all servers are killed."),
-            Map.entry("DurableCommit", "A leader commits only at an entry of its own term that is durable on a quorum."),
+            Map.entry(
+                    "DurableCommit", "A leader commits only at an entry of its own term that is durable on a quorum."),
             Map.entry("DurablePromise", "A vote or an acknowledgement is on the disk before it leaves the node."),
             Map.entry("Elected", "A leader has the votes of a quorum."),
             Map.entry("ElectionSafety", "A term has at most one leader, and no other node acts as its leader."),
@@ -34,7 +37,9 @@ public final class Promises {
             Map.entry("Liveness", "After all faults end, the nodes agree and clients get responses."),
             Map.entry("Log", "A disk holds every transaction that precedes its last one."),
             Map.entry("LogKept", "After its tail is overwritten, a log returns the new entries."),
-            Map.entry("LogMatching", "Logs have no gaps, and entries with the same index and term have the same predecessors."),
+            Map.entry(
+                    "LogMatching",
+                    "Logs have no gaps, and entries with the same index and term have the same predecessors."),
             Map.entry("Match", "The entries up to a follower's match index are durable on that follower."),
             Map.entry("Membership", "A node's configuration is the result of the changes that it has applied."),
             Map.entry(

@@ -74,7 +74,8 @@ public final class ChangeMix {
             changes.add(single());
         }
         List<PlannedChange> planned = new ArrayList<>();
-        planned.add(new PlannedChange.Change(explicit ? Transition.JOINT_EXPLICIT : Transition.JOINT_IMPLICIT, changes));
+        planned.add(
+                new PlannedChange.Change(explicit ? Transition.JOINT_EXPLICIT : Transition.JOINT_IMPLICIT, changes));
         if (draws.nextInt(3) == 0) {
             planned.add(new PlannedChange.Rush(any(voters)));
         }

@@ -133,7 +133,11 @@ final class Operator {
         ChangeMembers asked = new ChangeMembers(Transition.JOINT_IMPLICIT, nothing, AddressBook.EMPTY);
         KvRequest request = new KvRequest(new RequestId(NO_REPLY_ENDPOINT, ++rushed), asked);
         cluster.network()
-                .send(NO_REPLY_ENDPOINT, (int) target.value(), KvCodec.encode(request).toByteArray(), "request");
+                .send(
+                        NO_REPLY_ENDPOINT,
+                        (int) target.value(),
+                        KvCodec.encode(request).toByteArray(),
+                        "request");
     }
 
     /** Resets the operator for a new cluster with the given number of members, and abandons all earlier requests. */

@@ -104,7 +104,10 @@ sealed interface PlannedChange {
         String[] words = line.substring(PREFIX.length()).split(" ", 3);
         try {
             checkArgument(words.length >= 2, "a word is missing");
-            checkArgument(words.length == 2 || words[0].equals("change"), "unexpected argument '%s'", words[words.length - 1]);
+            checkArgument(
+                    words.length == 2 || words[0].equals("change"),
+                    "unexpected argument '%s'",
+                    words[words.length - 1]);
             return switch (words[0]) {
                 case "change" -> new Change(transition(words[1]), Single.parseAll(words.length == 3 ? words[2] : ""));
                 case "transfer" -> new Transfer(node(words[1]));

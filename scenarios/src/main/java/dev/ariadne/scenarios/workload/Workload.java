@@ -385,7 +385,10 @@ public final class Workload {
             done++;
             keys.end(key);
             worker.revisions.remove(key);
-            end(begun, dev.ariadne.checker.history.Outcome.FAIL, null); // the response does not include the current value
+            end(
+                    begun,
+                    dev.ariadne.checker.history.Outcome.FAIL,
+                    null); // the response does not include the current value
         } else if (outcome instanceof Outcome.Done finished) {
             done++;
             keys.end(key);
