@@ -3,10 +3,10 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How much a run may take. One that takes more is taken for one that never ends, which is a violation.
+ * The limits of one run. A run that exceeds them is treated as endless, which is a violation.
  *
- * @param events of the world
- * @param nanos of the world
+ * @param events the maximum number of events
+ * @param nanos the maximum simulated time
  */
 public record Budget(long events, long nanos) {
     /** Ten million events and an hour of simulated time. */

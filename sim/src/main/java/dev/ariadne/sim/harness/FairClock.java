@@ -4,14 +4,14 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Tells runs that hang from runs that a busy computer has not got round to: it counts the time that this JVM had a processor, and of all
- * other time only that in which it wanted none.
+ * Distinguishes a run that hangs from one that is starved on a busy computer. It counts the time in which this JVM ran or was idle, and not
+ * the time in which it waited for a processor.
  */
 final class FairClock {
-    /** A JVM that gets less than one part of this of a processor has nothing to compute. */
+    /** A JVM that uses less than 1/n of a processor counts as idle. */
     private static final int IDLE = 50;
 
-    /** Who does not look for longer than this was held, as by a debugger or a paused container, and not idle. */
+    /** A longer gap between updates means that the JVM was suspended, for example by a debugger, and not idle. */
     private static final long LOOK_NANOS_MAX = 1_000_000_000;
 
     private static final OperatingSystemMXBean SYSTEM =
@@ -22,12 +22,12 @@ final class FairClock {
     private long counted;
     private volatile long now;
 
-    /** The time when it was last updated. */
+    /** Returns the counted time at the last update. */
     long now() {
         return now;
     }
 
-    /** Called by one thread alone, several times a second. */
+    /** Must be called by a single thread, several times a second. */
     void update() {
         long nextReal = System.nanoTime();
         long nextUsed = SYSTEM.getProcessCpuTime();

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The part of a batch of seeds that one of several machines runs.
+ * The part of a batch of seeds that one CI worker runs.
  *
  * @param index from 1 to {@code count}
- * @param count into how many parts the batch is split
+ * @param count the number of shards
  */
 public record Shard(int index, int count) {
     /** The whole batch. */
@@ -20,28 +20,28 @@ public record Shard(int index, int count) {
     public Shard {
         if (index < 1 || index > count) {
             throw new IllegalArgumentException(
-                    "'" + index + "/" + count + "' is no shard; write 3/8 for the third of eight");
+                    "'" + index + "/" + count + "' is not a valid shard. Write 3/8 for the third of eight shards.");
         }
     }
 
     /**
-     * Reads a shard such as {@code 3/8}.
+     * Parses a shard such as {@code 3/8}.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is invalid
      */
     public static Shard parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no shard; write 3/8 for the third of eight");
+            throw new IllegalArgumentException("'" + text + "' is not a valid shard. Write 3/8 for the third of eight shards.");
         }
         return new Shard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }
 
     /**
-     * The shard that a job scheduler says this process is: {@code SIM_SHARD=3/8}, an array of Slurm, an indexed job of Kubernetes with
-     * {@code SIM_SHARDS=8}, or parallel jobs of GitLab and CircleCI; {@link #ALL} if there is no such job.
+     * Returns the shard that a job scheduler has assigned to this process, or {@link #ALL} outside such a job. It recognizes {@code
+     * SIM_SHARD=3/8}, Slurm arrays, Kubernetes indexed jobs with {@code SIM_SHARDS=8}, and parallel jobs of GitLab and CircleCI.
      *
-     * @throws IllegalArgumentException if the variables contradict each other, or one is missing
+     * @throws IllegalArgumentException if a variable is missing, or the variables contradict each other
      */
     public static Shard of(Map<String, String> environment) {
         if (environment.containsKey("SIM_SHARD")) {
@@ -71,12 +71,12 @@ public record Shard(int index, int count) {
         return Integer.parseInt(text);
     }
 
-    /** How many of so many seeds the shards before this one run. */
+    /** Returns how many of the given number of seeds belong to earlier shards. */
     public long before(long seeds) {
         return seeds / count * (index - 1) + seeds % count * (index - 1) / count;
     }
 
-    /** How many of so many seeds this shard runs. */
+    /** Returns how many of the given number of seeds belong to this shard. */
     public long share(long seeds) {
         return seeds / count * index + seeds % count * index / count - before(seeds);
     }

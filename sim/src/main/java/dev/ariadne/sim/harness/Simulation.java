@@ -1,6 +1,6 @@
 package dev.ariadne.sim.harness;
 
-/** What is simulated: code that builds a system in a {@link Sim}, lets it run and says what must hold. It keeps no state of its own. */
+/** Code that builds a system in a {@link Sim}, runs it and checks it. It must keep no state between runs. */
 @FunctionalInterface
 public interface Simulation {
     void run(Sim sim) throws Exception;

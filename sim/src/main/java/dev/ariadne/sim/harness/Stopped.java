@@ -1,6 +1,6 @@
 package dev.ariadne.sim.harness;
 
-/** Unwinds a simulation that is over because something was violated. An error, so that code under test does not catch it. */
+/** Unwinds a simulation after a violation. It is an {@code Error}, so that the code under test does not catch it. */
 final class Stopped extends Error {
     private static final long serialVersionUID = 1;
 

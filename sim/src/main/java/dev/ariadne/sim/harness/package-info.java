@@ -1,9 +1,8 @@
 /**
- * The front door for a test: a {@link dev.ariadne.sim.harness.Sim} is one seed's world with everything in it, and a {@link
- * dev.ariadne.sim.harness.Batch} plays many seeds side by side.
+ * The test API. A {@link dev.ariadne.sim.harness.Sim} is the run of one seed, and a {@link dev.ariadne.sim.harness.Batch} runs many seeds in
+ * parallel.
  *
- * <p>All of it is deterministic but {@code Batch}, whose threads and wall clock decide nothing except when to give up on a run that
- * hangs.
+ * <p>Only {@code Batch} uses real threads and the real clock. They decide nothing except when to abandon a run that hangs.
  */
 @NullMarked
 package dev.ariadne.sim.harness;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The machines of one run, and what they share. */
+/** The machines of one run, and their shared state. */
 public final class Machines {
     static {
         Agent.install(); // before any class is loaded that knows the hooks
@@ -27,7 +27,7 @@ public final class Machines {
     private final TreeMap<Integer, MachineProgram> programs = new TreeMap<>();
     private final HostNames names = new HostNames();
 
-    /** Those of the JDK itself. */
+    /** The monitors of objects that the JDK shares between machines. */
     private final Monitors monitors;
 
     private final Relay relay;
@@ -45,20 +45,20 @@ public final class Machines {
         ClassPath.load();
     }
 
-    /** Lets another thread go on wherever a program reads or writes a field, on machines that are added from now on. */
+    /** Allows thread switches before field accesses on machines that are added from now on. */
     public void interleaveFields() {
         interleavesFields = true;
     }
 
-    /** Adds a machine for programs that the current thread finds. */
+    /** Adds a machine for the programs of the current thread's context class loader. */
     public Machine add(String name) {
         return add(name, Thread.currentThread().getContextClassLoader());
     }
 
     /**
-     * Adds a machine, which is off until it is given something to run.
+     * Adds a machine, which stays off until it is given a program.
      *
-     * @param classes finds those of whatever runs on it
+     * @param classes finds the classes of its programs
      */
     public Machine add(String name, ClassLoader classes) {
         int id = nextId();
@@ -77,9 +77,9 @@ public final class Machines {
     }
 
     /**
-     * Hears that a test has done all it does.
+     * Must be called when the test method has returned.
      *
-     * @throws DeadlockError if what it ran on a machine waits for ever
+     * @throws DeadlockError if test code on a machine can never continue
      */
     public void testIsOver() {
         Agent.checkAllClassesRewritten();
@@ -91,7 +91,7 @@ public final class Machines {
         }
     }
 
-    /** Ends the processes of all machines, so that nothing of them is left. */
+    /** Ends the processes of all machines, and releases their threads. */
     public void close() {
         for (MachineProgram program : programs.values()) {
             MachineProcess last = program.last();

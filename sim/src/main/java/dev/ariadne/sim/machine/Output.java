@@ -10,7 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Puts what a process prints into the trace, line by line, and tells whoever reads it. */
+/** Passes each line that a process prints to the trace and to the machine's log. */
 final class Output extends OutputStream {
     private final ThreadedHost host;
     private final String kind;
@@ -23,12 +23,12 @@ final class Output extends OutputStream {
         this.reader = reader;
     }
 
-    /** As {@code System.out} has it. */
+    /** Returns the stream for {@code System.out} or {@code System.err}. */
     PrintStream print() {
         return new PrintStream(this, true, StandardCharsets.UTF_8);
     }
 
-    /** As who opens the descriptor has it, which is also that of an input without anything in it. */
+    /** Returns the handle behind the file descriptor. It also serves as an empty standard input. */
     FileHandle handle() {
         return new StandardStream(this);
     }

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws members that are away, and nothing else wrong with them: what operators do all the time. */
+/** Generates graceful stops and late starts, which are routine in operation. */
 final class Absences {
-    /** Steps that a run has at least, so that there is some order to the stops. */
+    /** The minimum number of steps in a run, so that the stops can occur in different orders. */
     private static final int STEPS_MIN = 4;
 
     private Absences() {}
 
     /**
-     * A walk in whose steps a member stops or another comes back. As many are away at once as a majority can do without; a member that the
-     * system under test picks, such as its leader, may stop beside them.
+     * Returns a random walk in which each step stops a member or restarts one. A majority stays up, except that a target such as the leader
+     * may be stopped in addition.
      */
     static List<TimedFault> stops(List<Integer> nodes, FaultLimits limits, long from, Draws draws) {
         int awayMax = Math.max(1, (nodes.size() - 1) / 2);
@@ -51,7 +51,7 @@ final class Absences {
         return new TimedFault(from, new Fault.Stop(node, to - from));
     }
 
-    /** Has every process die before it has done anything, and come back at a moment of its own. */
+    /** Kills every process before it has done anything, and restarts each at a random time. */
     static List<TimedFault> lateStarts(List<Integer> nodes, FaultLimits limits, Draws draws) {
         long latest = 1 + (limits.outageMaxNanos() >>> draws.nextInt(4));
         return nodes.stream()

@@ -2,11 +2,11 @@ package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.world.World;
 
-/** What a nemesis has yet to do, all of which can be dropped at once. */
+/** The pending actions of a nemesis, which can all be cancelled at once. */
 final class Agenda {
     private final World world;
 
-    /** Grows when everything is dropped; what was scheduled in an earlier round no longer happens. */
+    /** Incremented by {@link #drop}. Actions from an earlier round do not run. */
     private int round;
 
     Agenda(World world) {

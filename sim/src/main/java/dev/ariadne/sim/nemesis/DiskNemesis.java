@@ -7,8 +7,8 @@ import dev.ariadne.sim.world.World;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the faults of disks. What befalls calls is declared to the disk ahead of time, because a job may run ahead of the world;
- * what befalls the medium happens at its time, and is shown only to jobs that begin later.
+ * Injects disk faults. Faults of disk calls are declared to the disk in advance, because a job can run ahead of simulated time. Corruption
+ * happens at its planned time, and only jobs that begin later see it.
  */
 final class DiskNemesis {
     private final World world;
@@ -19,7 +19,7 @@ final class DiskNemesis {
         this.supervisor = supervisor;
     }
 
-    /** Declares a fault that is to begin at a time, if it is one of disk calls; returns whether it is. */
+    /** Declares the fault for the given time if it affects disk calls, and returns whether it does. */
     boolean declare(long at, FaultCase it) {
         DiskFault declared = declare(at, it.fault);
         if (declared != null) {
@@ -43,7 +43,7 @@ final class DiskNemesis {
         return null;
     }
 
-    /** Begins a fault if it is one of the medium; returns whether it is. */
+    /** Begins the fault if it corrupts the disk, and returns whether it does. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.BitRot f) {

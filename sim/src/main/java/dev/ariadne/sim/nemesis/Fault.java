@@ -6,9 +6,9 @@ import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.network.LinkQuality;
 import java.util.List;
 
-/** Something that goes wrong, and how long until it is over. Nodes are processes of the supervisor; times are nanoseconds. */
+/** One line of a plan: a fault, and how long it lasts. Nodes are process ids, and times are nanoseconds. */
 public sealed interface Fault {
-    /** A crash at once, and a restart {@code downNanos} later. */
+    /** Crashes a node, and restarts it {@code downNanos} later. */
     record Crash(int node, dev.ariadne.sim.disk.Crash kind, long downNanos) implements Fault {
         public Crash {
             checkNode(node);
@@ -17,8 +17,8 @@ public sealed interface Fault {
     }
 
     /**
-     * A crash inside the {@code count}-th disk call of a kind from now on, {@code perMille} thousandths into it (beyond its end if more
-     * than 1000), and a restart {@code downNanos} later. Void if the process stops before.
+     * Crashes a node inside its {@code count}-th disk call of a kind from now on, and restarts it {@code downNanos} later. {@code perMille} is
+     * the position within the call; a value above 1000 lies after its end. The fault has no effect if the process stops first.
      */
     record CrashInCall(
             int node, DiskCall call, int count, int perMille, dev.ariadne.sim.disk.Crash kind, long downNanos)
@@ -32,7 +32,8 @@ public sealed interface Fault {
     }
 
     /**
-     * An orderly stop, and a restart {@code downNanos} later. A process that has not ended by then, or knows no orderly end, is killed.
+     * Stops a node gracefully, and restarts it {@code downNanos} later. A process that is still running then, or that cannot stop gracefully,
+     * is killed.
      */
     record Stop(int node, long downNanos) implements Fault {
         public Stop {
@@ -41,7 +42,7 @@ public sealed interface Fault {
         }
     }
 
-    /** As {@link Stop}, of the node that the system under test picks when it begins ({@link Targets}). Void if it picks none. */
+    /** A {@link Stop} of the node that the {@linkplain Targets target} names when the fault begins. It has no effect if there is no such node. */
     record StopTarget(String target, long downNanos) implements Fault {
         public StopTarget {
             Plan.checkWord(target);
@@ -49,7 +50,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A start of the process, should it be down. */
+    /** Starts a node if it is down. */
     record Restart(int node) implements Fault {
         public Restart {
             checkNode(node);
@@ -63,7 +64,7 @@ public sealed interface Fault {
         }
     }
 
-    /** No messages between the sides. */
+    /** Drops all messages between the sides. */
     record Partition(List<List<Integer>> sides, long nanos) implements Fault {
         public Partition {
             sides = sides.stream().map(List::copyOf).toList();
@@ -77,7 +78,7 @@ public sealed interface Fault {
         }
     }
 
-    /** No messages in one direction. */
+    /** Drops the messages in one direction. */
     record CutLink(int from, int to, long nanos) implements Fault {
         public CutLink {
             checkNode(from);
@@ -86,7 +87,7 @@ public sealed interface Fault {
         }
     }
 
-    /** No messages in any of these directions; such as make a ring, a bridge, or a half that hears and is not heard. */
+    /** Drops the messages in the given directions, for example to form a ring, a bridge or a one-way partition. */
     record Cut(List<Direction> links, long nanos) implements Fault {
         public Cut {
             links = List.copyOf(links);
@@ -95,10 +96,7 @@ public sealed interface Fault {
         }
     }
 
-    /**
-     * No messages between one node and all others; which node, the system under test says when it begins ({@link Targets}). Void if
-     * it says none.
-     */
+    /** Isolates the node that the {@linkplain Targets target} names when the fault begins. It has no effect if there is no such node. */
     record Isolate(String target, long nanos) implements Fault {
         public Isolate {
             Plan.checkWord(target);
@@ -107,12 +105,12 @@ public sealed interface Fault {
     }
 
     /**
-     * What others send to one node is held, and a moment later also what it sends; all of it is delivered once others have gone on without it.
-     * Which node, the system under test says when it begins ({@link Targets}). Void if it says none.
+     * Holds the messages to the node that the {@linkplain Targets target} names, and shortly afterwards also those from it. All are delivered
+     * after the target has moved to another node. The fault has no effect if the target names no node.
      *
-     * @param heardNanos how long the node is still heard
-     * @param thenNanos how long it lasts once the word means another node
-     * @param nanos how long it lasts if the word never does
+     * @param heardNanos how long messages from the node still arrive
+     * @param thenNanos how long the fault lasts after the target has moved
+     * @param nanos how long the fault lasts if the target never moves
      */
     record Hang(String target, long heardNanos, long thenNanos, long nanos) implements Fault {
         public Hang {
@@ -123,7 +121,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Messages in these directions are held on arrival, and delivered in order at the end. */
+    /** Holds the messages in the given directions on arrival, and delivers them in order at the end. */
     record Clog(List<Direction> links, long nanos) implements Fault {
         public Clog {
             links = List.copyOf(links);
@@ -132,7 +130,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The connection between two nodes breaks: what is under way either way is lost, and both hear of it. */
+    /** Breaks the connection between two nodes. Messages in flight are lost, and both nodes are notified. */
     record Reset(int one, int other) implements Fault {
         public Reset {
             checkNode(one);
@@ -140,7 +138,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Another quality for one direction, whatever that of all links is. A later one replaces it. */
+    /** Overrides the quality of one direction of a link. A later fault of this kind replaces it. */
     record BadLink(int from, int to, LinkQuality quality, long nanos) implements Fault {
         public BadLink {
             checkNode(from);
@@ -149,7 +147,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Another quality for all links. A later one replaces it. */
+    /** Changes the quality of all links. A later fault of this kind replaces it. */
     record Network(LinkQuality quality, long nanos) implements Fault {
         public Network {
             checkNanos(nanos);
@@ -166,7 +164,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Disk calls take {@code factor} times as long; of several at once the slowest counts. */
+    /** Makes disk calls take {@code factor} times as long. If several overlap, the largest factor applies. */
     record SlowDisk(int node, int factor, long nanos) implements Fault {
         public SlowDisk {
             checkNode(node);
@@ -175,7 +173,7 @@ public sealed interface Fault {
         }
     }
 
-    /** No disk call ends before this does. */
+    /** Blocks all disk calls until the fault ends. */
     record StallDisk(int node, long nanos) implements Fault {
         public StallDisk {
             checkNode(node);
@@ -183,7 +181,7 @@ public sealed interface Fault {
         }
     }
 
-    /** There is room for so many bytes more. What is deleted makes room again. */
+    /** Limits the free space to the given number of bytes. Deleting files frees space. */
     record FillDisk(int node, long roomBytes, long nanos) implements Fault {
         public FillDisk {
             checkNode(node);
@@ -192,7 +190,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The first {@code times} reads or writes transfer a part; writes may also fail after it. */
+    /** The first {@code times} reads or writes transfer only some of their bytes. A write may also throw afterwards. */
     record ShortTransfers(int node, DiskCall call, int times, boolean thrown, long nanos) implements Fault {
         public ShortTransfers {
             checkNode(node);
@@ -203,7 +201,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A byte changes in each of some sectors at rest. Damage, which a {@link FaultAtlas} may forbid, like the next three. */
+    /** Changes one byte in each of some synced sectors. A {@link FaultAtlas} may forbid this fault and the next three. */
     record BitRot(int node, int sectors) implements Fault {
         public BitRot {
             checkNode(node);
@@ -211,14 +209,14 @@ public sealed interface Fault {
         }
     }
 
-    /** A sector at rest turns out to have been written to the place of another. */
+    /** Moves the contents of one synced sector over another. */
     record MisdirectedWrite(int node) implements Fault {
         public MisdirectedWrite {
             checkNode(node);
         }
     }
 
-    /** The first {@code times} reads that cover a sector at rest find another one in its place. */
+    /** The first {@code times} reads of a synced sector return the contents of another. */
     record MisdirectedReads(int node, int times, long nanos) implements Fault {
         public MisdirectedReads {
             checkNode(node);
@@ -227,7 +225,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A power failure that leaves an empty disk, and a restart {@code downNanos} later. */
+    /** Cuts a node's power, erases its disk, and restarts it {@code downNanos} later. */
     record Wipe(int node, long downNanos) implements Fault {
         public Wipe {
             checkNode(node);
@@ -235,7 +233,10 @@ public sealed interface Fault {
         }
     }
 
-    /** Actors take {@code factor} times as long to get to work, and each event keeps the process busy. A later one replaces it. */
+    /**
+     * Makes actors take {@code factor} times as long to start a job, and each event occupy the process for {@code eventNanos}. A later fault
+     * of this kind replaces it.
+     */
     record SlowCpu(int node, int factor, long eventNanos, long nanos) implements Fault {
         public SlowCpu {
             checkNode(node);
@@ -245,14 +246,14 @@ public sealed interface Fault {
         }
     }
 
-    /** A power failure of all nodes at once, and their restart {@code downNanos} later. */
+    /** Cuts the power of all nodes at once, and restarts them {@code downNanos} later. */
     record PowerLoss(long downNanos) implements Fault {
         public PowerLoss {
             checkNanos(downNanos);
         }
     }
 
-    /** Node after node is killed and restarted {@code downNanos} later, and the next one {@code gapNanos} after that. */
+    /** Kills one node at a time. Each restarts after {@code downNanos}, and the next is killed {@code gapNanos} after that. */
     record RollingRestart(long downNanos, long gapNanos) implements Fault {
         public RollingRestart {
             checkNanos(downNanos);
@@ -261,8 +262,8 @@ public sealed interface Fault {
     }
 
     /**
-     * A crash at once, and another inside the {@code count}-th disk call of the boot after it, {@code perMille} thousandths into the
-     * call; each with a restart {@code downNanos} later. The second is void if the boot needs fewer calls.
+     * Crashes a node, and again at position {@code perMille} of the {@code count}-th disk call of its next boot. A restart follows each crash
+     * after {@code downNanos}. The second crash is skipped if the boot makes fewer calls.
      */
     record CrashInRecovery(int node, int count, int perMille, dev.ariadne.sim.disk.Crash kind, long downNanos)
             implements Fault {
@@ -274,7 +275,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The local clock runs so many millionths faster; −1,000,000 freezes it. */
+    /** Makes the node's clock run fast by the given parts per million. The value −1,000,000 freezes it. */
     record Drift(int node, long ppm, long nanos) implements Fault {
         public Drift {
             checkNode(node);
@@ -291,7 +292,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The wall clock is set by so much, forward or back; the monotonic clock does not notice. */
+    /** Moves the wall clock forward or back. The monotonic clock is not affected. */
     record SetClock(int node, long nanos) implements Fault {
         public SetClock {
             checkNode(node);

@@ -6,24 +6,21 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * Keeps damage to disks within what a system can survive: in every group of voters a majority must have its medium whole. So whatever
- * a majority ever agreed on is whole somewhere, and who is whole can go on without the rest. Asked when a fault begins, since groups
- * change, and damage is made good when it is overwritten or the disk replaced.
+ * Limits disk corruption to what a replicated system can survive: a majority of every voter group must keep an intact disk. Then every
+ * committed entry has an intact copy, and the intact nodes can make progress alone. The nemesis consults the atlas when a fault begins,
+ * because groups change, and overwriting or replacing a disk removes its corruption.
  */
 public final class FaultAtlas {
     private final Supervisor supervisor;
     private final Supplier<List<List<Integer>>> voterGroups;
 
-    /**
-     * @param voterGroups the members of each group of which a majority decides at this moment; all those, where a change of membership
-     *     is under way
-     */
+    /** @param voterGroups returns the members of the current voter group, or of each group during a membership change */
     public FaultAtlas(Supervisor supervisor, Supplier<List<List<Integer>>> voterGroups) {
         this.supervisor = supervisor;
         this.voterGroups = voterGroups;
     }
 
-    /** Whether this fault may begin now. All may that damage no medium. */
+    /** Returns whether the fault may begin now. Faults that corrupt nothing always may. */
     boolean permits(Fault fault) {
         OptionalInt victim = victim(fault);
         return victim.isEmpty() || permits(victim.getAsInt());

@@ -3,14 +3,14 @@ package dev.ariadne.sim.nemesis;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One fault of a plan, and what became of it. */
+/** One fault of a plan, and whether it has had an effect. */
 final class FaultCase {
     final Fault fault;
     private boolean begun;
     private boolean spared;
     private boolean felt;
 
-    /** Tells whether a fault in force has changed something; null when there is nothing to ask. */
+    /** Detects whether the active fault has had an effect; null if there is nothing to detect. */
     private @Nullable BooleanSupplier probe;
 
     FaultCase(Fault fault) {
@@ -25,17 +25,16 @@ final class FaultCase {
         spared = true;
     }
 
-    /** It has changed something, if that is so. */
     void feel(boolean changed) {
         felt |= changed;
     }
 
-    /** Asks from now on whether it has changed something. */
+    /** Registers a condition that becomes true when the fault has had an effect. */
     void watch(BooleanSupplier changed) {
         probe = changed;
     }
 
-    /** Asks for the last time. */
+    /** Evaluates the condition of {@link #watch} for the last time. */
     void close() {
         ask();
         probe = null;

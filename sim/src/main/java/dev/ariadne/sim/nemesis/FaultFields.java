@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The fields of one fault; a field that is read is used up. */
+/** The fields of one plan line. Reading a field removes it, so that unknown fields can be reported. */
 final class FaultFields {
     private final Map<String, String> values = new LinkedHashMap<>();
 

@@ -1,68 +1,76 @@
 package dev.ariadne.sim.nemesis;
 
-/** The kinds of faults a {@link FaultMix} is made of. */
+/** The kinds of faults that a test can request with {@link Faults} or {@link FaultLimits}. */
 public enum FaultKind {
-    /** Crashes at any instant. */
+    /** Kills one process or cuts its machine's power, at any moment, and restarts it later. */
     CRASH,
-    /** Crashes inside disk calls and shortly after. */
+    /** Crashes a process inside a disk call, or shortly after one. */
     CRASH_IN_CALL,
+    /** Suspends a process, as a long garbage collection does. */
     PAUSE,
-    /** Random halves. */
+    /** Splits the nodes into two random sides that cannot reach each other. */
     PARTITION,
-    /** One-way cuts. */
+    /** Drops the messages in one direction of a link. */
     CUT_LINK,
-    /** Loss, duplicates and delays. */
+    /** Adds loss, duplicates and delays to all links. */
     NETWORK,
-    /** Syncs that fail. */
+    /** Makes a sync fail. */
     SYNC_FAILURE,
+    /** Makes disk calls slower. */
     SLOW_DISK,
-    /** Clocks too fast or too slow. */
+    /** Makes a node's clocks run fast or slow. */
     DRIFT,
-    /** Clocks that stand still, or jump. */
+    /** Freezes a node's clocks, or moves them forward. */
     CLOCK_JUMP,
-    /** Wall clocks that are set, forward or back; only machines have one. */
+    /** Moves a wall clock forward or back. Only machines have one. */
     WALL_CLOCK,
-    /** One node apart, a minority apart, a ring of majorities, a bridge, half a cluster that is not heard. */
+    /** Isolates one node or a minority, or forms a ring of majorities, a bridge or a one-way partition. */
     PARTITION_SHAPE,
-    /** A node apart that the system under test picks; only where {@link FaultLimits#targets} has words for it. */
+    /** Isolates the node that has a role, such as the leader. It needs {@link Faults#targeting} or {@link FaultLimits#targets}. */
     ISOLATION,
-    /** Messages held back for a while. */
+    /** Delays the messages on a link until the fault ends. */
     CLOG,
-    /** Connections that break. */
+    /** Breaks the connections between two nodes. */
     RESET,
-    /** Single directions with latencies of any shape, loss, late duplicates, little bandwidth and short queues. */
+    /** Gives one direction of a link unusual latency, loss, late duplicates, low bandwidth or a short queue. */
     BAD_LINK,
-    /** Messages that arrive with a byte changed. */
+    /** Changes a byte in some messages. */
     CORRUPTION,
+    /** Makes disk reads fail, and crashes the node so that its recovery reads the disk. */
     READ_FAILURE,
+    /** Makes a disk write fail. */
     WRITE_FAILURE,
-    /** Reads and writes of a part. */
+    /** Makes reads and writes transfer only some of their bytes. */
     SHORT_TRANSFER,
+    /** Leaves little or no free space. */
     DISK_FULL,
+    /** Blocks all disk calls for a time. */
     DISK_STALL,
-    /** Damage at rest, and a crash after which it may be found. */
+    /** Corrupts synced data, and crashes the node so that its recovery reads the data. */
     BIT_ROT,
-    /** Writes found in a wrong place, and reads of one. */
+    /** Makes a write land in the wrong sector, or a read return the wrong sector. */
     MISDIRECTION,
-    /** Disks that come back empty. */
+    /** Restarts a node with an empty disk. */
     WIPE,
+    /** Makes a process slower. */
     SLOW_CPU,
-    /** All machines at once. */
+    /** Cuts the power of all servers at once, which discards their unsynced data. */
     POWER_LOSS,
+    /** Kills and restarts the servers one after another. */
     ROLLING_RESTART,
-    /** Crashes while recovering from another. */
+    /** Crashes a process, and again during its recovery. */
     CRASH_IN_RECOVERY,
-    /** Orderly stops for long, one by one and in every order, while a majority stays up. Who comes back has missed much. */
+    /** Stops a process gracefully for a long time, so that it has much to catch up on. */
     STOP,
-    /** Processes that come up one after the other, and not all at once. */
+    /** Starts the processes at different times. */
     LATE_START,
     /**
-     * Connections on which nothing arrives for longer than any outage, and then all of it: between two nodes, or all those of a node that the system
-     * under test picks, until it picks another.
+     * Delays messages for longer than any other outage, and then delivers them all. It affects one link, or all links of the node with a role
+     * until another node takes that role.
      */
     HANG;
 
-    /** Whether faults of this kind damage what is durable, which a system survives only within the limits of a {@link FaultAtlas}. */
+    /** Returns whether this kind corrupts synced data, which a system survives only within the limits of a {@link FaultAtlas}. */
     public boolean damages() {
         return this == BIT_ROT || this == MISDIRECTION || this == WIPE;
     }

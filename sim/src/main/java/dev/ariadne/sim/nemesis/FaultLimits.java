@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How much may go wrong in a run: {@code FaultLimits.upTo(Duration.ofSeconds(10)).lasting(Duration.ofSeconds(1))} and so on. Durations of
- * the record itself are nanoseconds.
+ * Limits the random faults of {@code Sim.faults}, as in {@code FaultLimits.upTo(Duration.ofSeconds(10)).lasting(Duration.ofSeconds(1))}. Tests
+ * with servers and clients use {@link Faults} instead.
  *
- * @param kinds that may occur
- * @param leavesOut whether each run leaves out about half of the kinds, or has them all
- * @param untilNanos no fault begins later, only the restart that belongs to one
- * @param intervalMinNanos shortest mean time between two faults of a kind
- * @param intervalMaxNanos longest mean time between two faults of a kind
- * @param outageMaxNanos longest crash, pause, partition, or spell of a bad network, disk or clock
- * @param driftMaxPpm fastest or slowest clock, in millionths; frozen and jumping clocks are apart
- * @param targets words for {@link FaultKind#ISOLATION}, which the system under test understands
- * @param inOrder whether the network keeps the messages of each link in order and repeats none. They are late and lost all the same
+ * @param kinds the kinds that may occur
+ * @param leavesOut whether each run omits about half of the kinds
+ * @param untilNanos the absolute time after which no fault begins; restarts may follow later
+ * @param intervalMinNanos the shortest mean time between two faults of a kind
+ * @param intervalMaxNanos the longest mean time between two faults of a kind
+ * @param outageMaxNanos the longest duration of a fault
+ * @param driftMaxPpm the largest clock drift in parts per million; it does not limit frozen or jumping clocks
+ * @param targets the roles for {@link FaultKind#ISOLATION}, which the system under test resolves
+ * @param inOrder whether each link keeps its messages in order and duplicates none. Messages can still be delayed or lost.
  */
 public record FaultLimits(
         List<FaultKind> kinds,
@@ -32,13 +32,13 @@ public record FaultLimits(
         long driftMaxPpm,
         List<String> targets,
         boolean inOrder) {
-    /** What {@link #upTo(long)} lets happen: it stays the same, since another kind would make other runs of the seeds that people keep. */
+    /** The kinds of {@link #upTo(long)}. This list must not change, because that would change the runs of saved seeds. */
     private static final List<FaultKind> USUAL = Stream.of(FaultKind.values())
             .filter(kind -> !kind.damages() && kind != FaultKind.WALL_CLOCK)
             .filter(kind -> kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
             .toList();
 
-    /** Up to so many kinds can well happen together. */
+    /** With more kinds than this, {@link #focused} gives some seeds only a few. */
     private static final int MANY = 8;
 
     public FaultLimits {
@@ -55,7 +55,7 @@ public record FaultLimits(
         checkArgument(driftMaxPpm >= 0 && driftMaxPpm <= 1_000_000, "driftMaxPpm is %s", driftMaxPpm);
     }
 
-    /** Limits for a network that may do anything. */
+    /** Creates limits for a network that may reorder and duplicate messages. */
     public FaultLimits(
             List<FaultKind> kinds,
             boolean leavesOut,
@@ -77,7 +77,7 @@ public record FaultLimits(
                 false);
     }
 
-    /** Limits without words for targets. */
+    /** Creates limits without targets. */
     public FaultLimits(
             List<FaultKind> kinds,
             boolean leavesOut,
@@ -89,7 +89,7 @@ public record FaultLimits(
         this(kinds, leavesOut, untilNanos, intervalMinNanos, intervalMaxNanos, outageMaxNanos, driftMaxPpm, List.of());
     }
 
-    /** The same limits with words for targets. */
+    /** Returns a copy with the given roles as targets. */
     public FaultLimits withTargets(List<String> words) {
         return new FaultLimits(
                 kinds,
@@ -103,7 +103,7 @@ public record FaultLimits(
                 inOrder);
     }
 
-    /** The same limits for a network that keeps the order of messages and repeats none, for programs that rely on that. */
+    /** Returns a copy whose network neither reorders nor duplicates messages, for programs that rely on that. */
     public FaultLimits withOrder() {
         return new FaultLimits(
                 kinds,
@@ -118,8 +118,8 @@ public record FaultLimits(
     }
 
     /**
-     * Most kinds that leave the media of disks whole, from every 0.2 s to every 5 s, for at most 2 s, clocks off by at most one percent. Where
-     * there are machines, {@link dev.ariadne.sim.harness.Sim#faults(FaultLimits)} adds the kinds that {@link #onMachines} names.
+     * Returns the default limits: most kinds that do not corrupt disks, each every 0.2 to 5 s on average, lasting at most 2 s, with a clock
+     * drift of at most 1 %. On machines, {@link dev.ariadne.sim.harness.Sim#faults(FaultLimits)} adds the kinds of {@link #onMachines}.
      */
     public static FaultLimits upTo(long untilNanos) {
         return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000);
@@ -130,7 +130,7 @@ public record FaultLimits(
         return !kinds.equals(USUAL);
     }
 
-    /** The usual limits with wall clocks that are set, orderly stops, late starts and long hangs too; others as they are. */
+    /** Adds wall clock changes, graceful stops, late starts and hangs to the default kinds. Limits with other kinds are returned unchanged. */
     public FaultLimits onMachines() {
         return kinds.equals(USUAL)
                 ? only(Stream.of(FaultKind.values())
@@ -140,8 +140,8 @@ public record FaultLimits(
     }
 
     /**
-     * These limits for one seed of many. Where there are many kinds, every other seed has few of them and nothing else: orderly stops alone,
-     * or one to four of any. Some bugs show only while all else is quiet, such as that of a member which missed much and then leads.
+     * Returns the limits for one seed. If there are many kinds, every second seed gets only graceful stops, or one to four random kinds. Some
+     * bugs show only while all else is quiet, such as those of a member that falls far behind and then becomes the leader.
      */
     public FaultLimits focused(long seed) {
         Draws draws = Draws.of(seed, "mix.focus");
@@ -170,7 +170,7 @@ public record FaultLimits(
                 inOrder);
     }
 
-    /** The same limits for some kinds alone. */
+    /** Returns a copy with only the given kinds. */
     public FaultLimits only(FaultKind... some) {
         return new FaultLimits(
                 List.of(some),
@@ -189,7 +189,7 @@ public record FaultLimits(
         return upTo(until.toNanos());
     }
 
-    /** The same limits with so much time between two faults of a kind, in the mean. */
+    /** Returns a copy with the given range for the mean time between two faults of a kind. */
     public FaultLimits every(Duration atLeast, Duration atMost) {
         return new FaultLimits(
                 kinds,
@@ -203,7 +203,7 @@ public record FaultLimits(
                 inOrder);
     }
 
-    /** The same limits with outages and spells that last so long at most. */
+    /** Returns a copy in which no fault lasts longer than the given time. */
     public FaultLimits lasting(Duration atMost) {
         return new FaultLimits(
                 kinds,
@@ -217,7 +217,7 @@ public record FaultLimits(
                 inOrder);
     }
 
-    /** The same limits with clocks that are off by so many millionths at most. */
+    /** Returns a copy with the given maximum clock drift, in parts per million. */
     public FaultLimits drifting(long ppmMax) {
         return new FaultLimits(
                 kinds,
@@ -231,7 +231,7 @@ public record FaultLimits(
                 inOrder);
     }
 
-    /** The same limits, of which every run has all kinds instead of about half of them. */
+    /** Returns a copy in which every run has all kinds, instead of about half of them. */
     public FaultLimits allAtOnce() {
         return new FaultLimits(
                 kinds,

@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the faults of a run from its seed. In a swarm each run has only some of the kinds, each as frequent as it happens: a mix of
- * everything hides what a few faults alone would show (Groce et al., Swarm Testing, ISSTA 2012).
+ * Generates the faults of a run from its seed. In a swarm, each run has only some of the kinds, each at a random rate, because a mix of
+ * everything hides bugs that a few faults would expose (Groce et al., Swarm Testing, ISSTA 2012).
  *
- * <p>Every kind draws from streams of its own, so that allowing one more leaves the others as they were.
+ * <p>Each kind has its own random stream, so permitting another kind does not change the others.
  */
 public final class FaultMix {
-    /** Kinds that take two nodes. */
+    /** Kinds that need two nodes. */
     private static final List<FaultKind> NEED_TWO = List.of(
             FaultKind.PARTITION,
             FaultKind.CUT_LINK,
@@ -34,17 +34,17 @@ public final class FaultMix {
             FaultKind.BAD_LINK,
             FaultKind.CORRUPTION);
 
-    /** Kinds over which a process may well stop. */
+    /** Kinds that may make a process stop itself. */
     private static final List<FaultKind> STOPS =
             List.of(FaultKind.SYNC_FAILURE, FaultKind.WRITE_FAILURE, FaultKind.SHORT_TRANSFER, FaultKind.DISK_FULL);
 
-    /** Kinds that may show only once a process recovers. */
+    /** Kinds that may take effect only when a process recovers. */
     private static final List<FaultKind> NEEDS_RECOVERY =
             List.of(FaultKind.READ_FAILURE, FaultKind.BIT_ROT, FaultKind.MISDIRECTION);
 
     private static final long MILLI = 1_000_000;
 
-    /** Hangs last up to 2 to the power of less than this times the longest outage. */
+    /** A hang lasts 2^n times the longest outage, for a random n below this number. */
     private static final int HANG_OUTAGES_LOG = 4;
 
     /** Outages are the longest one divided by 2^n, for a random n below this number. */
@@ -58,7 +58,7 @@ public final class FaultMix {
     private final FaultLimits limits;
     private final int outageOctaves;
 
-    /** No fault begins before. */
+    /** The earliest time of a fault. */
     private final long from;
 
     private FaultMix(List<Integer> nodes, List<Integer> peers, FaultLimits limits, int outageOctaves, long from) {
@@ -69,15 +69,15 @@ public final class FaultMix {
         this.from = from;
     }
 
-    /** The faults of a seed for some nodes, in order of time. */
+    /** Returns the faults of a seed for the given nodes, in order of time. */
     public static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits limits) {
         return draw(seed, nodes, limits, 0);
     }
 
     /**
-     * The faults of a seed from a time of the world on. Another time gives other faults, so that a run can draw more than once.
+     * Returns the faults of a seed from the given time on. Each start time gives different faults, so a run can call this repeatedly.
      *
-     * @throws IllegalArgumentException if the limits end before that
+     * @throws IllegalArgumentException if the limits end before that time
      */
     public static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits limits, long from) {
         return draw(seed, nodes, limits, from, (kind, lines) -> {});
@@ -202,7 +202,7 @@ public final class FaultMix {
                         node, 1 + draws.nextInt(1 << draws.nextInt(6)), draws.nextInt(1500), crash(draws), nanos);
             case STOP, LATE_START -> throw new AssertionError(kind);
         };
-        if (fault instanceof Fault.Reset reset) { // once the connection has stalled, so that there is something to lose
+        if (fault instanceof Fault.Reset reset) { // Stall the link first, so that the reset loses data.
             long stalled = 1_000_000L << draws.nextInt(6);
             Direction there = new Direction(reset.one(), reset.other());
             Direction back = new Direction(reset.other(), reset.one());
@@ -211,9 +211,9 @@ public final class FaultMix {
         } else {
             faults.add(new TimedFault(at, fault));
         }
-        if (STOPS.contains(kind)) { // whoever fail-stops over it comes back
+        if (STOPS.contains(kind)) { // Restart a process that has stopped itself.
             faults.add(new TimedFault(at + nanos + outage(draws), new Fault.Restart(node)));
-        } else if (NEEDS_RECOVERY.contains(kind)) { // for it is then that most systems read what they wrote
+        } else if (NEEDS_RECOVERY.contains(kind)) { // Most systems read their data only during recovery.
             faults.add(new TimedFault(
                     Math.min(at + nanos / 2, limits.untilNanos()),
                     new Fault.Crash(node, crash(draws), outage(draws) / 4)));
@@ -231,7 +231,7 @@ public final class FaultMix {
         return peers.get((peers.indexOf(node) + shift) % peers.size());
     }
 
-    /** Short ones are more frequent than long ones. */
+    /** Short outages are more frequent than long ones. */
     private long outage(Draws draws) {
         return limits.outageMaxNanos() >>> draws.nextInt(outageOctaves);
     }
@@ -279,7 +279,7 @@ public final class FaultMix {
         return draws.nextBoolean() ? List.of(there) : List.of(there, new Direction(other, one));
     }
 
-    /** Of a node that the system under test picks if there are words for one, or between two nodes. */
+    /** Hangs the node that a target names, or else the link between two nodes. */
     private Fault hang(int node, int other, Draws draws) {
         long nanos = limits.outageMaxNanos() << draws.nextInt(HANG_OUTAGES_LOG);
         if (!limits.targets().isEmpty() && draws.nextBoolean()) {
@@ -296,7 +296,7 @@ public final class FaultMix {
         return new Fault.ShortTransfers(node, call, 1 + draws.nextInt(8), thrown, nanos);
     }
 
-    /** What of a quality that was drawn the limits permit. */
+    /** Removes the reordering and duplication that the limits forbid. */
     private LinkQuality within(LinkQuality drawn) {
         return limits.inOrder()
                 ? drawn.withDuplicates(0, drawn.duplicateNanos()).withOrder()

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Faults as text: a name, then fields as {@code key=value}, all of them, in any order. */
+/** Reads and writes a fault as a name followed by all its fields, as {@code key=value} in any order. */
 final class FaultText {
     private static final List<Form<?>> FORMS = Stream.of(ProcessForms.ALL, NetworkForms.ALL, DiskForms.ALL)
             .flatMap(List::stream)
@@ -17,7 +17,7 @@ final class FaultText {
         return formOf(fault).write(fault);
     }
 
-    /** The name of the kind of fault, with the kind of disk call where that makes the difference. */
+    /** Returns the name of a fault's kind, including the type of disk call if it has one. */
     static String kind(Fault fault) {
         String name = formOf(fault).name;
         if (fault instanceof Fault.FailDisk f) {
@@ -37,7 +37,7 @@ final class FaultText {
         throw new AssertionError(fault);
     }
 
-    /** Throws an {@link IllegalArgumentException} that says what is wrong. */
+    /** @throws IllegalArgumentException with the reason, if the text is invalid */
     static Fault read(String text) {
         String[] words = text.split(" ", -1);
         for (Form<?> form : FORMS) {
@@ -52,7 +52,7 @@ final class FaultText {
         throw new IllegalArgumentException("there is no fault '" + words[0] + "', but " + known);
     }
 
-    /** How one kind of fault is written and read. */
+    /** The syntax of one kind of fault. */
     record Form<F extends Fault>(
             String name, Class<F> type, Function<F, FaultFields> write, Function<FaultFields, F> read) {
         String write(Fault fault) {

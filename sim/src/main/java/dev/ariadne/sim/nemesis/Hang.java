@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * A node that hears nothing any more and is soon not heard either. When it ends there are answers under way to what the node asked before others
- * went on without it: a leader may take them for support that it has no longer.
+ * Holds the messages to a node, and soon also those from it. At the end, the node receives responses to requests that it sent before the
+ * others moved on. A leader may mistake these for current support.
  */
 final class Hang {
-    /** How often the system under test is asked what the word means. */
+    /** The interval at which the target is resolved again. */
     private static final long LOOK_NANOS = 1_000_000;
 
     private final Agenda agenda;

@@ -25,7 +25,7 @@ final class LatencyText {
         throw new AssertionError(latency);
     }
 
-    /** Throws an {@link IllegalArgumentException} that says what is wrong. */
+    /** @throws IllegalArgumentException with the reason, if the text is invalid */
     static Latency read(String text) {
         int open = text.indexOf('(');
         checkArgument(open > 0 && text.endsWith(")"), "'%s' is not NAME(NUMBERS)", text);
@@ -49,7 +49,7 @@ final class LatencyText {
         };
     }
 
-    /** Splits at the commas that stand in no inner brackets. */
+    /** Splits at the commas that are outside nested parentheses. */
     private static List<String> parts(String text) {
         List<String> parts = new ArrayList<>();
         int depth = 0;

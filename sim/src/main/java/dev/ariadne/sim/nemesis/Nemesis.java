@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the faults of a plan, each with its end, and makes everything well again when told to. */
+/** Injects the faults of a plan, ends each at its time, and heals the system on request. */
 public final class Nemesis {
     private static final long KEEP_UP_NANOS = 100_000_000;
 
@@ -37,9 +37,7 @@ public final class Nemesis {
     private final List<FaultCase> cases = new ArrayList<>();
     private @Nullable FaultAtlas atlas;
 
-    /**
-     * @param usual the quality of all links at first, and whenever a spell of bad network is over
-     */
+    /** @param usual the quality of all links while no network fault is active */
     public Nemesis(World world, Supervisor supervisor, SimNetwork network, LinkQuality usual) {
         this.world = world;
         this.supervisor = supervisor;
@@ -53,18 +51,18 @@ public final class Nemesis {
         network.quality(usual);
     }
 
-    /** Gives all links another quality, now and whenever a spell of bad network is over. */
+    /** Sets the quality that all links have now, and whenever no network fault is active. */
     public void usual(LinkQuality quality) {
         usual = quality;
         network.quality(quality);
     }
 
-    /** Asks an atlas from now on before it damages a disk. Until then all damage is permitted. */
+    /** Makes disk corruption subject to an atlas. Without one, all corruption is permitted. */
     public void guardWith(FaultAtlas permits) {
         atlas = permits;
     }
 
-    /** Asks the system under test from now on which node a word means. Until then none means any. */
+    /** Sets how targets such as "leader" are resolved. Without this call, they name no node. */
     public void resolveWith(Targets targets) {
         ofNetwork.resolveWith(targets);
         ofProcesses.resolveWith(targets);
@@ -95,8 +93,8 @@ public final class Nemesis {
     }
 
     /**
-     * Schedules faults, none of which may lie in the past. Their processes must have been added. Faults of disks are declared at
-     * once, because a job may run ahead of the world.
+     * Schedules faults for existing processes, at the current time or later. Disk faults are declared at once, because a job can run ahead of
+     * simulated time.
      */
     public void schedule(List<TimedFault> faults) {
         faults.forEach(timed -> schedule(kinds.remove(timed), timed));
@@ -129,18 +127,17 @@ public final class Nemesis {
     }
 
     /**
-     * Ends all faults: starts, resumes and reconnects everything, sets disks and clocks right, and drops what was still planned. A
-     * job under way may yet meet a fault of its disk, and stop its process; so from now on whoever is down is started again. What was
-     * damaged stays damaged.
+     * Ends all faults and cancels the planned ones. It starts, resumes and reconnects all processes, and restores their disks and clocks. A
+     * job in flight can still meet a disk fault and stop its process, so from now on any process that is down is restarted. Corrupted data
+     * stays corrupted.
      */
     public void heal() {
         healWithin(nodes());
     }
 
     /**
-     * As {@link #heal}, but only inside a core: its processes, the links among them, and those between them and endpoints that are no
-     * processes. Everything else stays as it is at this moment for good: nothing new goes wrong there, and nothing ends; who is down,
-     * paused, cut off or slow remains so.
+     * {@linkplain #heal Heals} only the given processes, the links among them, and their links to endpoints that are not processes. The
+     * current faults of all other processes become permanent, and no new ones begin.
      */
     public void healWithin(List<Integer> core) {
         end(core, nodes().stream().filter(id -> !core.contains(id)).toList());
@@ -170,7 +167,7 @@ public final class Nemesis {
         agenda.after(KEEP_UP_NANOS, () -> keepUp(core));
     }
 
-    /** What became of all faults so far, by kind; the kinds are named as in the text of a plan. */
+    /** Returns the effects of all faults so far, by the name that their kind has in a plan. */
     public SortedMap<String, Effect> effects() {
         TreeMap<String, Effect> effects = new TreeMap<>();
         for (FaultCase it : cases) {

@@ -3,7 +3,7 @@ package dev.ariadne.sim.nemesis;
 import dev.ariadne.sim.nemesis.FaultText.Form;
 import java.util.List;
 
-/** The text of faults of the network. */
+/** The plan syntax of network faults. */
 final class NetworkForms {
     static final List<Form<?>> ALL = List.of(
             new Form<>(

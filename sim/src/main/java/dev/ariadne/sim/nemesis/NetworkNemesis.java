@@ -13,19 +13,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** Carries out the faults of the network. */
+/** Injects network faults. */
 final class NetworkNemesis {
     private final Agenda agenda;
     private final SimNetwork network;
     private final Supplier<List<Integer>> nodes;
 
-    /** What links return to when a spell of bad network is over. */
+    /** The quality to which links return after a fault. */
     private final Supplier<LinkQuality> usual;
 
-    /** The number of the last change of quality; only its own end takes it back. */
+    /** The number of the latest quality change. Only the end of that change restores the usual quality. */
     private int qualityChanges;
 
-    /** The same by link. */
+    /** The number of the latest quality change of each link. */
     private final Map<String, Integer> linkChanges = new TreeMap<>();
 
     private Targets targets = word -> OptionalInt.empty();
@@ -41,7 +41,7 @@ final class NetworkNemesis {
         targets = words;
     }
 
-    /** Begins a fault if it is one of the network; returns whether it is. */
+    /** Begins the fault if it is a network fault, and returns whether it is. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.Partition f) {
@@ -139,7 +139,7 @@ final class NetworkNemesis {
         });
     }
 
-    /** Of the messages on a link of this quality, those that fare other than they usually would. */
+    /** Returns a counter of the messages that the given quality treats differently from the usual one. */
     private ToLongFunction<NetworkCounters> changes(LinkQuality quality) {
         LinkQuality before = usual.get();
         boolean isSlower =

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Partitions of a shape, among two nodes or more in a given order. */
+/** Builds partitions of particular shapes from an ordered list of at least two nodes. */
 final class PartitionShapes {
     private PartitionShapes() {}
 
@@ -21,14 +21,14 @@ final class PartitionShapes {
         return Arrays.asList(order);
     }
 
-    /** The first so many apart from the others. */
+    /** Separates the first {@code count} nodes from the others. */
     static Fault apart(List<Integer> order, int count, long nanos) {
         return new Fault.Partition(List.of(order.subList(0, count), order.subList(count, order.size())), nanos);
     }
 
     /**
-     * Each node hears a majority, itself included, and no two hear the same one (Jepsen's majorities ring). Two nodes hear neither; for
-     * they would hear all.
+     * Each node receives messages from a different majority that includes itself (Jepsen's majorities ring). With two nodes, a majority would
+     * be both, so they are separated instead.
      */
     static Fault ring(List<Integer> order, long nanos) {
         int size = order.size();
@@ -45,7 +45,7 @@ final class PartitionShapes {
         return new Fault.Cut(cut, nanos);
     }
 
-    /** Two halves that share the first node, which hears and is heard by both; two nodes are apart. */
+    /** Separates two halves that can both reach the first node. Two nodes are simply separated. */
     static Fault bridge(List<Integer> order, long nanos) {
         int first = order.size() == 2 ? 0 : 1;
         int middle = (order.size() + first) / 2;
@@ -59,7 +59,7 @@ final class PartitionShapes {
         return new Fault.Cut(cut, nanos);
     }
 
-    /** The first half hears the others, and is not heard. */
+    /** Drops the messages from the first half to the second. */
     static Fault unheard(List<Integer> order, long nanos) {
         int middle = order.size() / 2;
         List<Direction> cut = new ArrayList<>();

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A run as data: with the same code, the same plan gives the same run.
+ * A run as data. With the same code, the same plan gives the same run.
  *
- * @param scenario what is run
- * @param seed keys all that is drawn while running
- * @param knobs settings of the scenario; names are words, values one line of text
+ * @param scenario the name of the scenario or test
+ * @param seed determines all random choices during the run
+ * @param knobs the scenario's settings; each name is a word, and each value is one line
  * @param faults in order of time
- * @param operations of clients, in order of time; opaque here
+ * @param operations the clients' operations in order of time, which only the scenario interprets
  */
 public record Plan(
         String scenario,
@@ -43,14 +43,14 @@ public record Plan(
         }
     }
 
-    /** A fault and when it begins, in nanoseconds of the world. */
+    /** A fault and its start, in nanoseconds of simulated time. */
     public record TimedFault(long at, Fault fault) {
         public TimedFault {
             checkAt(at);
         }
     }
 
-    /** A client's operation as one line of text, and when it is invoked, in nanoseconds of the world. */
+    /** A client's operation as one line of text, and its invocation time in nanoseconds of simulated time. */
     public record TimedOperation(long at, String operation) {
         public TimedOperation {
             checkAt(at);
@@ -58,12 +58,12 @@ public record Plan(
         }
     }
 
-    /** The plan with other faults. */
+    /** Returns a copy with the given faults. */
     public Plan withFaults(List<TimedFault> other) {
         return new Plan(scenario, seed, knobs, other, operations);
     }
 
-    /** The plan with other operations. */
+    /** Returns a copy with the given operations. */
     public Plan withOperations(List<TimedOperation> other) {
         return new Plan(scenario, seed, knobs, faults, other);
     }

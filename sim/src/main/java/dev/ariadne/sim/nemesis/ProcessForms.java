@@ -3,7 +3,7 @@ package dev.ariadne.sim.nemesis;
 import dev.ariadne.sim.nemesis.FaultText.Form;
 import java.util.List;
 
-/** The text of faults of processes and their clocks. */
+/** The plan syntax of process, clock and custom faults. */
 final class ProcessForms {
     static final List<Form<?>> ALL = List.of(
             new Form<>(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** Carries out the faults of processes and their clocks. */
+/** Injects process and clock faults. */
 final class ProcessNemesis {
     private final Agenda agenda;
     private final World world;
@@ -20,7 +20,7 @@ final class ProcessNemesis {
     /** Crashes that wait for the next boot, by node. */
     private final Map<Integer, FaultCase> inRecovery = new TreeMap<>();
 
-    /** By node, the number of the last change of its clock or its speed; only its own end takes it back. */
+    /** The number of the latest clock or speed change of each node. Only the end of that change restores the node. */
     private final Map<Integer, Integer> clockChanges = new TreeMap<>();
 
     private final Map<Integer, Integer> speedChanges = new TreeMap<>();
@@ -37,7 +37,7 @@ final class ProcessNemesis {
         targets = words;
     }
 
-    /** Aims a crash that is to come of a disk call from a time on, if the fault is one; returns whether it is. */
+    /** Arms the fault from the given time on if it is a crash inside a disk call, and returns whether it is. */
     boolean declare(long at, FaultCase it) {
         if (!(it.fault instanceof Fault.CrashInCall f)) {
             return false;
@@ -49,7 +49,7 @@ final class ProcessNemesis {
         return true;
     }
 
-    /** Begins a fault if it is one of processes; returns whether it is. */
+    /** Begins the fault if it is a process or clock fault, and returns whether it is. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.Crash f) {
@@ -99,7 +99,7 @@ final class ProcessNemesis {
         return true;
     }
 
-    /** Sets a process right, and starts it if it is down. */
+    /** Restores the clocks and the speed of a process, and resumes it. */
     void heal(int node) {
         supervisor.drift(node, 0);
         long ahead = process(node).wallClockAhead();
@@ -127,7 +127,7 @@ final class ProcessNemesis {
                 agenda.at(instant, () -> crashIfStill(it, incarnation, node, f.kind(), f.downNanos()));
             }
         });
-        supervisor.start(node); // which really runs all of the boot
+        supervisor.start(node); // This call runs the whole boot.
         boots[0] = false;
     }
 

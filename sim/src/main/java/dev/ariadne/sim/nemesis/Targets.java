@@ -2,9 +2,9 @@ package dev.ariadne.sim.nemesis;
 
 import java.util.OptionalInt;
 
-/** Says which node a word of a plan means at this moment; the words are those of the system under test, such as "leader". */
+/** Resolves a role that a plan names, such as "leader", to the node that has it now. */
 @FunctionalInterface
 public interface Targets {
-    /** The node, if the word means one now. */
+    /** Returns the node that has the role, if any. */
     OptionalInt node(String word);
 }

@@ -2,13 +2,13 @@ package dev.ariadne.sim.nemesis;
 
 import java.util.List;
 
-/** Finds out by runs whether plans fail in the way that matters. */
+/** Runs plans to find out whether they still show the failure that is being shrunk. */
 @FunctionalInterface
 public interface Trials {
     /**
-     * Whether a plan fails.
+     * Returns whether a plan fails.
      *
-     * @param next plans of which one will be asked for next, the likelier first, so that their runs may begin
+     * @param next the candidates for the next call, the most likely first, so that their runs can begin early
      */
     boolean fails(Plan plan, List<Plan> next);
 }

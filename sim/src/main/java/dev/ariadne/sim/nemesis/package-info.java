@@ -1,11 +1,9 @@
 /**
- * What goes wrong in a run. A {@link dev.ariadne.sim.nemesis.Plan} is data: it can be drawn from a seed, saved, edited, cut down and
- * run again; the {@link dev.ariadne.sim.nemesis.Nemesis} carries it out.
+ * Fault injection. A test requests faults with {@link dev.ariadne.sim.nemesis.Faults} or {@link dev.ariadne.sim.nemesis.FaultLimits}. A {@link
+ * dev.ariadne.sim.nemesis.Plan} lists the faults of one run, and can be saved, edited, shrunk and replayed. The {@link
+ * dev.ariadne.sim.nemesis.Nemesis} injects them, and records whether each had an effect.
  *
- * <p>What damages disks is asked of a {@link dev.ariadne.sim.nemesis.FaultAtlas}, if there is one, and of every fault the nemesis knows
- * whether it changed anything: one that did not has tested nothing.
- *
- * <p>Every fault of a plan brings its own end, such as the restart after a crash, so that faults can be taken out of a plan one by one.
+ * <p>Each fault includes its own end, such as the restart after a crash, so shrinking can remove faults one at a time.
  */
 @NullMarked
 package dev.ariadne.sim.nemesis;
