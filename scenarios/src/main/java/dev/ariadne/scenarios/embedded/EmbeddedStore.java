@@ -20,7 +20,7 @@ public enum EmbeddedStore {
             "org.apache.activemq:artemis-journal"),
     H2(
             "H2",
-            "2.3.232",
+            "2.6.260",
             "as it comes",
             "a power failure may take a bit more than the last second",
             List.of("Sql", "H2"),
@@ -47,10 +47,10 @@ public enum EmbeddedStore {
             List.of("Lucene"),
             "org.apache.lucene:lucene-core"),
     MAPDB("MapDB", "3.1.0", "transactionEnable", "a commit survives a crash", List.of("MapDb"), "org.mapdb:mapdb"),
-    MVSTORE("H2 MVStore", "2.3.232", "commit", "only what was synced is safe", List.of("MvStore"), "com.h2database:h2"),
+    MVSTORE("H2 MVStore", "2.6.260", "commit", "only what was synced is safe", List.of("MvStore"), "com.h2database:h2"),
     MVSTORE_SYNC(
             "H2 MVStore",
-            "2.3.232",
+            "2.6.260",
             "commit and sync",
             "what was synced is safe",
             List.of("MvStore", "SyncedMvStore"),

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * @param busyMillis how long clients work and things go wrong after that
  * @param snapCount about how many transactions lie between two snapshots
  * @param sendsSnapshots whether who comes back always gets a snapshot, instead of what it missed
- * @param known texts of violations that a run goes past
+ * @param known texts of violations that a run ignores
+ * @param diskModel the file system of the servers; strict if the plan does not name one
  */
 record EnsembleSettings(
         String version,
@@ -28,7 +29,8 @@ record EnsembleSettings(
         int tickMillis,
         int snapCount,
         boolean sendsSnapshots,
-        List<String> known) {
+        List<String> known,
+        DiskModel diskModel) {
     private static final List<String> NAMES = List.of(
             "version",
             "servers",
@@ -66,6 +68,7 @@ record EnsembleSettings(
         text.put("tick-millis", Integer.toString(tickMillis));
         text.put("snap-count", Integer.toString(snapCount));
         text.put("sends-snapshots", sendsSnapshots ? "1" : "0");
+        text.put(DiskModel.KNOB, diskModel.label());
         if (!known.isEmpty()) {
             text.put("known", String.join(OR, known));
         }
@@ -87,7 +90,8 @@ record EnsembleSettings(
                 number(text, "tick-millis", 2_000),
                 number(text, "snap-count", 100_000),
                 number(text, "sends-snapshots", 0) != 0,
-                text.containsKey("known") ? List.of(text.get("known").split(Pattern.quote(OR), -1)) : List.of());
+                text.containsKey("known") ? List.of(text.get("known").split(Pattern.quote(OR), -1)) : List.of(),
+                DiskModel.parse(text.getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label())));
     }
 
     private static int number(Map<String, String> text, String name, int usual) {

@@ -14,7 +14,6 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +32,9 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
 
     /** How long a node is in use, so that what was left open there does not burden the check of the whole history. */
     private static final long NODE_NANOS = 10_000_000_000L;
+
+    /** ZooKeeper does not sync its first snapshot, so faults wait until XFS, the slower file system, has made it durable. */
+    private static final int CALM_MILLIS = 70_000;
 
     /** All but damage to what is durable, which nothing in ZooKeeper is made for. */
     private static final List<FaultKind> KINDS =
@@ -102,9 +104,7 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         List<TimedFault> faults = FaultMix.draw(seed, servers, limits.focused(seed)).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();
-        SortedMap<String, String> knobs = settings.toText();
-        knobs.put(DiskModel.KNOB, DiskModel.defaultFor(Draws.of(seed, "disk.model")).label());
-        return new Plan(NAME, seed, knobs, faults, calls(seed, settings));
+        return new Plan(NAME, seed, settings.toText(), faults, calls(seed, settings));
     }
 
     private EnsembleSettings settings(long seed) {
@@ -113,12 +113,13 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
                 version,
                 draws.nextInt(3) == 0 ? 5 : 3,
                 2 + draws.nextInt(4),
-                40_000,
+                CALM_MILLIS,
                 20_000 + draws.nextInt(60_000),
                 250 << draws.nextInt(4),
                 10 << draws.nextInt(8),
                 draws.nextInt(4) == 0,
-                known);
+                known,
+                DiskModel.defaultFor(Draws.of(seed, "disk.model")));
     }
 
     private static List<TimedOperation> calls(long seed, EnsembleSettings settings) {

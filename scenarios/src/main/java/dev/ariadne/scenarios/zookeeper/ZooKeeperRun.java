@@ -10,7 +10,6 @@ import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.Caller.Due;
-import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
@@ -70,7 +69,6 @@ public final class ZooKeeperRun {
 
     private final Plan plan;
     private final EnsembleSettings settings;
-    private final DiskModel diskModel;
     private final Counts counts = new Counts();
     private final List<Caller> callers = new ArrayList<>();
     private final List<TreeReader> readers = new ArrayList<>();
@@ -86,7 +84,6 @@ public final class ZooKeeperRun {
     private ZooKeeperRun(Plan plan) {
         this.plan = plan;
         settings = EnsembleSettings.fromText(plan.knobs());
-        diskModel = DiskModel.parse(plan.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
     }
 
     /**
@@ -165,7 +162,7 @@ public final class ZooKeeperRun {
         playing.atEnd(classes::close);
         Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
         ledger = seen;
-        playing.diskModel(diskModel);
+        playing.diskModel(settings.diskModel());
         settings.known().forEach(playing::passOver);
         Ensemble ensemble =
                 new Ensemble(playing, settings, programs, (server, why) -> mayBeRenewed(playing, server, why));

@@ -70,6 +70,7 @@ class DocumentedBlocksTest {
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest
                     determinism.md |   again | example
+                    disks.md | mvn test | RealFileSystemTest
                     failures.md | A read | ExplainedBugsTest
                     failures.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest
                     failures.md | @SimTest | SimTestTest

@@ -176,7 +176,7 @@ abstract class LinuxFileSystem {
      * sync has begun, the kernel finishes it even if the process is killed.
      */
     void syncFile(long start, long end, long file, boolean dataOnly, boolean fails) {
-        call(start, fs -> {
+        call(entry(start, end), fs -> {
             Inode inode = fs.inode(file);
             fs.await(inode);
             boolean writes = fs.submit(inode, page -> true);
@@ -199,12 +199,17 @@ abstract class LinuxFileSystem {
     /** Queues a successful sync of a directory. */
     void syncDirectory(long start, long end, long directory) {
         call(
-                start,
+                entry(start, end),
                 fs -> fs.schedule(share(start, end, 80), later -> {
                     if (later.commitsForAnyDirectory() || later.logged.contains(directory)) {
                         later.commit();
                     }
                 }));
+    }
+
+    /** Returns when a call enters the kernel. A process that is killed at the very start of the call never gets there. */
+    private static long entry(long start, long end) {
+        return Math.min(start + 1, end);
     }
 
     private static long share(long start, long end, int percent) {

@@ -1,40 +1,26 @@
 /**
- * A disk that keeps only what it promised. Code under test sees plain blocking files and directories; behind them every effect carries
- * the time at which it was done, and what a crash at any instant leaves follows from the stamps.
+ * A simulated disk. Code under test sees ordinary blocking files and directories. Every change carries the time at which it was made, so
+ * the disk can compute what a crash at any instant leaves. {@code docs/disks.md} describes the models for users.
  *
- * <p>The rules, weaker than any file system we know:
- *
- * <ul>
- *   <li>A crash undoes what was not done by then. A large write under way has done whole pages, from the front.
- *   <li>A killed process leaves the page cache: everything that was done stays visible, and is no more durable than before.
- *   <li>After a power failure each 512-byte sector of a file holds a prefix of the writes to it since its last durable one, and the
- *       length a prefix of its changes, all chosen apart from one another. The names, of all directories together, are those after a
- *       prefix of the operations on them; so a rename is done or not done, between directories too.
- *   <li>The first sync after a write decides its fate: durable from the end of the sync on, or, where that sync failed, never
- *       certain, whatever later syncs say (Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020). Only writing
- *       the sector again gives it another chance.
- *   <li>Calls may fail, transfer a part, find no room, or take long, as {@link dev.ariadne.sim.disk.DiskFaults} has it.
- *   <li>The medium may lose what was durable: to bit rot, writes in wrong places, or all of it. What is certain then differs from what
- *       the disk still has: oracles are shown the one, running code the other. What the last sync of a file made durable is spared,
- *       since there damage looks like a write that nobody relied on; see {@code Medium}.
- * </ul>
- *
- * <p>{@link dev.ariadne.sim.disk.DiskRules} add what a file system does of its own accord. For unmodified programs these are the rules of
- * ext4 and XFS:
+ * <p>These rules hold in every {@link dev.ariadne.sim.disk.DiskModel}:
  *
  * <ul>
- *   <li><i>Syncing a file makes its names durable</i>, and whatever was done to names before they were given or the file got another
- *       length. POSIX promises the data alone, and the Linux manual asks for a sync of the directory; but both file systems keep metadata in one journal, in order, and
- *       commit it up to the last change of the file. {@link dev.ariadne.sim.disk.DiskRules#withoutJournal} takes this back, for programs
- *       that are to run anywhere.
- *   <li><i>It says nothing of the contents of other files.</i> A file that was written before and never synced has its name then, and
- *       may be empty: blocks are given out late, when the data is written.
- *   <li><i>What nobody syncs is written after 30 seconds</i>, and up to 5 more.
+ *   <li>A crash undoes the calls that had not finished. A large write in progress has completed some whole pages, from the front.
+ *   <li>A killed process leaves the page cache intact: its changes stay visible, and are no more durable than before.
+ *   <li>A power loss keeps a prefix of the operations on all directories, so a rename is atomic even between directories.
+ *   <li>After a failed sync, no later sync writes the affected data unless the program writes it again (Rebello et al., Can Applications
+ *       Recover from fsync Failures?, ATC 2020).
+ *   <li>Calls may fail, transfer only a part, find the disk full or be slow; see {@link dev.ariadne.sim.disk.DiskFaults}.
+ *   <li>The medium may lose durable data to bit rot, misdirected writes or a wipe. Oracles see the intact data and running code sees the
+ *       corrupted data. The data of a file's last sync is spared, because corruption there looks like an unfinished write; see {@code
+ *       Medium}.
  * </ul>
  *
- * <p>Where this is harsher than the real ones: a sync commits no more of the journal than it must, names are committed every 30 seconds
- * and not every 5, a longer file may have zeros where ext4 writes data before the length, and ext4's habit of writing out a file that is
- * renamed over another is left out. Where it is kinder: times and permissions are never lost, and a failed write-back is not known.
+ * <p>{@code SimFile} and {@code DirectoryTree} hold what programs see, and implement the strict model: after a power loss, each 512-byte
+ * sector holds a prefix of its unsynced writes and the length a prefix of its changes, all chosen independently. {@link
+ * dev.ariadne.sim.disk.DiskRules} adds journaled names and a deadline for write-back to that model.
+ *
+ * <p>For ext4 and XFS, a {@code LinuxFileSystem} follows the same calls and decides instead what a power loss leaves.
  */
 @NullMarked
 package dev.ariadne.sim.disk;

@@ -130,6 +130,15 @@ class LinuxFileSystemTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"EXT4, 0, ''", "EXT4, 1000, a=9n", "XFS, 0, ''", "XFS, 1000, a=9n"})
+    void the_kernel_finishes_a_sync_that_began_before_a_kill(DiskModel model, long nanos, String outcome) {
+        FileScript run = new FileScript(model, 1).run("open f a; write f 0 9 n; fsync f");
+        run.crash(run.world.now() + nanos, Crash.PROCESS_KILL);
+
+        assertThat(run.run("wait").losePower()).isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"EXT4", "XFS"})
     void a_second_sync_does_not_write_the_pages_of_a_failed_one(DiskModel model) {
         FileScript run = new FileScript(model, 1).run(OLD + "open f a; write f 0 8192 n; wait");
