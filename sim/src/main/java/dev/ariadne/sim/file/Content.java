@@ -79,7 +79,7 @@ abstract class Content {
         throw new IOException("Invalid argument");
     }
 
-    void sync() throws IOException {}
+    void sync(OpenMode.Sync kind) throws IOException {}
 
     /** Returns the real channel that has the bytes of this file, if the file is real. */
     FileChannel realChannel() throws IOException {

@@ -65,8 +65,15 @@ final class DiskContent extends Content {
     }
 
     @Override
-    void sync() throws IOException {
-        file.sync();
+    void sync(OpenMode.Sync kind) throws IOException {
+        if (kind == OpenMode.Sync.NONE) {
+            return;
+        }
+        if (kind == OpenMode.Sync.DATA) {
+            file.syncData();
+        } else {
+            file.sync();
+        }
         files.activities.record(Activity.Kind.SYNC, file, 0, 0);
     }
 

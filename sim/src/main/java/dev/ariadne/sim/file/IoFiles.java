@@ -4,6 +4,7 @@ import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
+import dev.ariadne.sim.file.OpenMode.Sync;
 import dev.ariadne.sim.file.SimFiles.IoRun;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -46,19 +47,24 @@ public final class IoFiles {
     /** What {@code new FileOutputStream} opens. */
     public OpenFile output(String path, boolean appends) throws FileNotFoundException {
         List<Opening> opening = appends ? List.of(Opening.CREATE) : List.of(Opening.CREATE, Opening.TRUNCATE);
-        return open(path, new OpenMode(false, true, appends, false, false, opening));
+        return open(path, new OpenMode(false, true, appends, Sync.NONE, false, opening));
     }
 
     /** What {@code new RandomAccessFile} opens, with one of its modes. */
     public OpenFile random(String path, String mode) throws FileNotFoundException {
         return switch (mode) {
             case "r" -> open(path, OpenMode.READ);
-            case "rw", "rws", "rwd" ->
-                open(path, new OpenMode(true, true, false, mode.length() == 3, false, List.of(Opening.CREATE)));
+            case "rw" -> openForUpdate(path, Sync.NONE);
+            case "rwd" -> openForUpdate(path, Sync.DATA);
+            case "rws" -> openForUpdate(path, Sync.ALL);
             default ->
                 throw new IllegalArgumentException(
                         "Illegal mode \"" + mode + "\" must be one of \"r\", \"rw\", \"rws\", or \"rwd\"");
         };
+    }
+
+    private OpenFile openForUpdate(String path, Sync sync) throws FileNotFoundException {
+        return open(path, new OpenMode(true, true, false, sync, false, List.of(Opening.CREATE)));
     }
 
     private OpenFile open(String path, OpenMode mode) throws FileNotFoundException {

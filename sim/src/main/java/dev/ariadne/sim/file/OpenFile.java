@@ -98,7 +98,7 @@ public final class OpenFile {
 
     /** What {@code FileDescriptor.sync} does. */
     public void sync() throws IOException {
-        run(file::sync);
+        run(() -> file.sync(OpenMode.Sync.ALL));
     }
 
     /** The channel of the file, the same one each time. */
@@ -166,9 +166,7 @@ public final class OpenFile {
         } else {
             file.write(from);
         }
-        if (mode.syncs()) {
-            file.sync();
-        }
+        file.sync(mode.sync());
         return from.position() - before;
     }
 

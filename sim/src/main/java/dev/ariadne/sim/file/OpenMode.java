@@ -14,13 +14,20 @@ import java.util.Set;
  * How a file is opened.
  *
  * @param appends whether every write goes to the end
- * @param syncs whether every write is synced
+ * @param sync the sync that follows every write
  * @param deletes whether the name goes as soon as the file is open
  */
 record OpenMode(
-        boolean readable, boolean writable, boolean appends, boolean syncs, boolean deletes, List<Opening> opening) {
-    static final OpenMode READ = new OpenMode(true, false, false, false, false, List.of());
-    static final OpenMode NEW = new OpenMode(false, true, false, false, false, List.of(Opening.NEW));
+        boolean readable, boolean writable, boolean appends, Sync sync, boolean deletes, List<Opening> opening) {
+    /** No sync, {@code fdatasync}, or {@code fsync}. */
+    enum Sync {
+        NONE,
+        DATA,
+        ALL,
+    }
+
+    static final OpenMode READ = new OpenMode(true, false, false, Sync.NONE, false, List.of());
+    static final OpenMode NEW = new OpenMode(false, true, false, Sync.NONE, false, List.of(Opening.NEW));
 
     /** As the JDK takes the options of a channel. */
     static OpenMode of(Set<? extends OpenOption> options) {
@@ -49,8 +56,10 @@ record OpenMode(
         }
         boolean isStrict = deletes || options.contains(LinkOption.NOFOLLOW_LINKS);
         add(opening, Opening.NO_FOLLOW, isStrict && !options.contains(StandardOpenOption.CREATE_NEW));
-        boolean syncs = options.contains(StandardOpenOption.SYNC) || options.contains(StandardOpenOption.DSYNC);
-        return new OpenMode(readable, writable, appends, syncs, deletes, opening);
+        Sync sync = options.contains(StandardOpenOption.SYNC)
+                ? Sync.ALL
+                : options.contains(StandardOpenOption.DSYNC) ? Sync.DATA : Sync.NONE;
+        return new OpenMode(readable, writable, appends, sync, deletes, opening);
     }
 
     private static void add(List<Opening> all, Opening opening, boolean isAsked) {

@@ -116,9 +116,7 @@ final class SimFileChannel extends FileChannel {
                 return open.writeNext(from); // what Linux makes of it
             }
             int count = open.file.write(position, from);
-            if (open.mode.syncs()) {
-                open.file.sync();
-            }
+            open.file.sync(open.mode.sync());
             return count;
         });
     }
@@ -244,7 +242,7 @@ final class SimFileChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         call(() -> {
-            open.file.sync();
+            open.file.sync(metaData ? OpenMode.Sync.ALL : OpenMode.Sync.DATA);
             return this;
         });
     }
