@@ -178,7 +178,7 @@ final class BatchReport {
         if (situations.isEmpty()) {
             return;
         }
-        out.printf(Locale.ROOT, "%n  %-24s %28s%n", "situation", "seeds that came into it");
+        out.printf(Locale.ROOT, "%n  %-24s %28s%n", "situation", "seeds that reached it");
         List<String> never = new ArrayList<>();
         situations.forEach((name, met) -> {
             if (met == 0) {

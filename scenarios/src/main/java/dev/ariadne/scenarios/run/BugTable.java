@@ -79,7 +79,7 @@ final class BugTable {
         return Joiner.on(", ")
                 .join(
                         sum(all, Kind.BUG, "bugs found"),
-                        sum(all, Kind.BENIGN, "benign changes left in peace"),
+                        sum(all, Kind.BENIGN, "benign changes passed"),
                         sum(all, Kind.LEAK, "leaks found"));
     }
 

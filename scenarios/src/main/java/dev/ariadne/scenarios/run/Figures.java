@@ -26,7 +26,7 @@ final class Figures {
             List<String> lines = new ArrayList<>();
             all.forEach((name, figure) -> lines.add(name + "\t" + figure));
             Files.write(file, lines);
-            out.println("\nkept in " + file + ", for the next one to be compared with");
+            out.println("\nsaved in " + file + " as the baseline for later runs");
         }
     }
 

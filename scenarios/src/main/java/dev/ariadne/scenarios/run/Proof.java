@@ -66,7 +66,7 @@ final class Proof {
             explained = explain(one.seed(), one.firstRecordOfDifference(second.get(different.get(i))), there);
         }
         if (!explained) {
-            say("  none of them differed again: it depends on what ran before, or on the time of day");
+            say("  none of them differed again: the run depends on earlier runs or on the real clock");
         }
     }
 
