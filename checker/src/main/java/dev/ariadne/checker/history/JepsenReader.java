@@ -53,6 +53,7 @@ public final class JepsenReader {
     private final Clock clock = new Clock();
 
     private long lastIndex = -1;
+    private boolean anyInvoked;
 
     /** Whether some operation tells only at its end which key it is about. */
     private boolean late;
@@ -147,20 +148,34 @@ public final class JepsenReader {
             recorder.skipEvent(); // it says what went on, and asks for nothing
             return;
         }
-        String function = RawEvent.name(event.function);
-        if (function == null) {
-            throw error(source.field("f") + " is a keyword, not " + EdnWriter.excerpt(event.function));
-        }
         long nanos = clock.read(event);
         switch (type) {
-            case "invoke" -> invoke(process, client, function, nanos);
-            case "ok" -> complete(process, client, function, Outcome.OK, nanos);
-            case "fail" -> complete(process, client, function, Outcome.FAIL, nanos);
-            case "info" -> complete(process, client, function, Outcome.UNKNOWN, nanos);
+            case "invoke" -> invoke(process, client, nanos);
+            case "ok" -> complete(process, client, Outcome.OK, nanos);
+            case "fail" -> complete(process, client, Outcome.FAIL, nanos);
+            case "info" -> complete(process, client, Outcome.UNKNOWN, nanos);
             default ->
-                throw error(source.field("type") + " is :invoke, :ok, :fail or :info, not "
+                throw error(source.field("type") + " must be :invoke, :ok, :fail or :info, not "
                         + EdnWriter.excerpt(event.type));
         }
+    }
+
+    /** Returns the event's function, or {@code implied} if the event has none. */
+    private String function(@Nullable String implied) {
+        String function = event.function == null ? implied : RawEvent.name(event.function);
+        if (function != null) {
+            return function;
+        }
+        throw error(
+                event.function == null
+                        ? "the invocation has no " + source.field("f") + "; add the function, such as read or write"
+                        : source.field("f") + " must be a keyword, not " + EdnWriter.excerpt(event.function));
+    }
+
+    /** Elle does not require {@code :f} on a transaction, whose value is a list of steps such as {@code [:r key value]}. */
+    private static boolean isTransaction(@Nullable Object value) {
+        return value instanceof List<?> steps
+                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.size() == 3);
     }
 
     /** Refuses a file whose order contradicts its own indices: the order of events is what the verdict rests on. */
@@ -179,7 +194,7 @@ public final class JepsenReader {
         return "; if the file is out of order, --by-time orders events by time";
     }
 
-    private void invoke(long process, Object client, String function, long nanos) {
+    private void invoke(long process, Object client, long nanos) {
         if (open.containsKey(process)) {
             throw error("process " + client + " invokes while its last operation is open" + clock.hint());
         }
@@ -187,19 +202,26 @@ public final class JepsenReader {
         late |= keyed && !event.hasKey() && event.value == null;
         Object key = paired ? pair().get(0) : event.key;
         Object input = paired ? pair().get(1) : event.value;
+        String function = function(isTransaction(input) ? Transaction.FUNCTION : null);
         int id = recorder.invoke(process, key, function, input, nanos);
+        anyInvoked = true;
         if (!(client instanceof Long)) {
             recorder.name(id, client);
         }
         open.put(process, new Open(id, paired));
     }
 
-    private void complete(long process, Object client, String function, Outcome outcome, long nanos) {
+    private void complete(long process, Object client, Outcome outcome, long nanos) {
         Open invoked = open.remove(process);
         if (invoked == null) {
-            throw error("process " + client + " completes what it never invoked" + clock.hint());
+            String remedy = anyInvoked
+                    ? clock.hint()
+                    : "; if the invocations are missing, record an invoke event before each request"
+                            + ", and if the events are out of order, use --by-time";
+            throw error("process " + client + " completes an operation that it never invoked" + remedy);
         }
         Operation operation = recorder.operation(invoked.id);
+        String function = function(operation.function());
         if (!operation.function().equals(function)) {
             throw error("process " + client + " invoked " + EdnWriter.excerpt(new Keyword(operation.function()))
                     + " and completes " + EdnWriter.excerpt(new Keyword(function)));

@@ -14,41 +14,61 @@ import org.jspecify.annotations.Nullable;
 public final class KeyedValues {
     private KeyedValues() {}
 
-    /**
-     * Whether the values of {@code history} must be such pairs: every operation asks with one, and some with a key alone, {@code [key
-     * nil]}, as nobody asks who reads a plain object.
-     */
+    /** Like {@link #areIn(History, Object)}, for an object that is initially empty. */
     public static boolean areIn(History history) {
-        boolean keyAlone = false;
-        for (Operation operation : history.operations()) {
-            List<?> pair = pair(operation.input());
-            if (operation.key() != null
-                    || pair == null
-                    || (operation.function().equals("cas") && pair(pair.get(1)) == null)) {
-                return false;
-            }
-            boolean steps = pair.get(1) instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof List<?>;
-            keyAlone |= pair.get(1) == null || (steps && !(pair.get(0) instanceof List<?>));
-        }
-        return keyAlone;
+        return areIn(history, null);
     }
 
-    /** Whether all that was written and answered are pairs, so that they may be such, or be values of their own. */
-    public static boolean mayBeIn(History history) {
-        boolean written = false;
-        boolean answered = false;
+    /**
+     * Returns whether the values are evidently pairs of key and value. All of them must be pairs, and some operation must make no
+     * sense on a single object: a read invoked with {@code [key nil]}, a transaction {@code [key steps]}, or a compare-and-set {@code
+     * [key [from to]]} whose key is not a value that a register of pairs could hold.
+     *
+     * @param initial the object's initial value, or null
+     */
+    public static boolean areIn(History history, @Nullable Object initial) {
+        boolean keyedRead = false;
+        boolean plainRead = false;
+        boolean keyedCas = false;
         for (Operation operation : history.operations()) {
-            boolean asks = operation.input() == null;
-            Object value = asks ? operation.output() : operation.input();
-            if (operation.key() != null
-                    || (value != null && pair(value) == null)
-                    || operation.function().equals("cas")) {
+            if (!fits(operation)) {
                 return false;
             }
-            written |= !asks;
-            answered |= asks && value != null;
+            List<?> pair = pair(operation.input());
+            if (pair == null) {
+                plainRead = true;
+            } else if (operation.function().equals("cas")) {
+                Object key = pair.get(0);
+                keyedCas |= key != null && pair(key) == null && !key.equals(initial);
+            } else {
+                boolean steps = pair.get(1) instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof List<?>;
+                keyedRead |= pair.get(1) == null || (steps && !(pair.get(0) instanceof List<?>));
+            }
         }
-        return written && answered;
+        return keyedCas || (keyedRead && !plainRead);
+    }
+
+    /** Returns whether the history is ambiguous: its values are all pairs, which may or may not consist of a key and a value. */
+    public static boolean mayBeIn(History history) {
+        boolean written = false;
+        boolean observed = false;
+        for (Operation operation : history.operations()) {
+            if (!fits(operation)) {
+                return false;
+            }
+            written |= operation.input() != null;
+            observed |= operation.function().equals("cas") || (operation.input() == null && operation.output() != null);
+        }
+        return written && observed;
+    }
+
+    /** Returns whether an operation has the shape that it would have in a keyed history. */
+    private static boolean fits(Operation operation) {
+        List<?> pair = pair(operation.argument());
+        if (operation.key() != null || pair == null) {
+            return operation.key() == null && operation.argument() == null;
+        }
+        return !operation.function().equals("cas") || pair(pair.get(1)) != null;
     }
 
     /**

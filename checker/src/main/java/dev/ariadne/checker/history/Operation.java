@@ -151,6 +151,14 @@ public sealed class Operation permits NamedOperation {
         return new Operation(process, object, function, argument, end, answer, invoked(), completion);
     }
 
+    /** Returns an operation with the same client, times and outcome as this one, but a different request and response. */
+    public Operation withCall(
+            @Nullable Object newKey, String newFunction, @Nullable Object newInput, @Nullable Object newOutput) {
+        Operation call =
+                new Operation(process, newKey, newFunction, newInput, outcome, newOutput, invoked(), completed());
+        return this instanceof NamedOperation ? call.named(clientId()) : call;
+    }
+
     /** This operation as one of another client. */
     Operation by(long client) {
         return new Operation(client, key, function, input, outcome, output, invoked(), completed());

@@ -86,8 +86,8 @@ final class ReportData {
 
     /** The number of the client, or its name. */
     static Object process(Operation operation) {
-        boolean numbered = operation.client().equals(String.valueOf(operation.process()));
-        return numbered ? (Object) operation.process() : Words.clean(operation.client());
+        Object id = operation.clientId();
+        return id instanceof Long ? id : Words.clean(id.toString());
     }
 
     private static int[] invocations(List<Operation> operations) {

@@ -197,11 +197,11 @@ class JepsenReaderTest {
             quoteCharacter = '`',
             value = {
                 "[{\"process\":\"nemesis\"} 7] | in:1:24: expected ',' or ']', found '7'",
-                "{\"process\":0}{\"type\":1} | in:1:1: \"f\" is a keyword, not nil",
+                "{\"process\":0}{\"type\":1} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
                 "[{\"process\":\"nemesis\"},7] | in:1:24: expected an operation object, found '7'",
                 "[{\"process\":\"nemesis\"} | in:1:23: expected ',' or ']', found the end",
                 "[{\"process\":\"nemesis\"}] 7 | in:1:25: expected the end, found '7'",
-                "{\"process\":\"c1\"} | in:1:1: \"f\" is a keyword, not nil",
+                "{\"process\":\"c1\"} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
                 "{\"process\":1,\"process\":1} | in:1:1: an object with member \"process\" twice",
                 "{\"value\":{\"a\":1,\"a\":1}} | in:1:17: an object with member \"a\" twice",
                 "{\"process\":01} | in:1:12: '01' is no value of JSON",
@@ -247,9 +247,9 @@ class JepsenReaderTest {
                 "[{:process 0 :type :invoke :f :read}) | in:1:37: expected ']', found ')'",
                 "[] [] | in:1:4: expected the end, found '['",
                 "`\n {:type :invoke}` | in:2:2: an operation without :process",
-                "{:process 0 :type :invoke} | in:1:1: :f is a keyword, not nil",
-                "{:process 0 :type :begin :f :read} | in:1:1: :type is :invoke, :ok, :fail or :info, not :begin",
-                "{:process 0 :type :ok :f :read} | in:1:1: process 0 completes what it never invoked",
+                "{:process 0 :type :invoke} | in:1:1: the invocation has no :f; add the function, such as read or write",
+                "{:process 0 :type :begin :f :read} | in:1:1: :type must be :invoke, :ok, :fail or :info, not :begin",
+                "{:process 0 :type :ok :f :read} | in:1:1: process 0 completes an operation that it never invoked; if the invocations are missing, record an invoke event before each request, and if the events are out of order, use --by-time",
                 "{:process 0 :type :invoke :f :a} {:process 0 :type :ok :f :b} | in:1:34: process 0 invoked :a and"
                         + " completes :b",
                 "{:process 0 :type :invoke :f :a} {:process 0 :type :invoke :f :a} | in:1:34: process 0 invokes while"

@@ -220,7 +220,7 @@ public final class CheckCommand implements Callable<Integer> {
                 throw new IllegalArgumentException(
                         "--html, --svg and --json are for one file, not for " + files.size());
             }
-            return all(file -> check(file, model, options, engines)).exitCode;
+            return all(file -> check(file, model, first, options, engines)).exitCode;
         } catch (IllegalArgumentException | UsageException e) {
             return refuse(String.valueOf(e.getMessage())).exitCode;
         }
@@ -345,7 +345,7 @@ public final class CheckCommand implements Callable<Integer> {
         End check() throws IOException;
     }
 
-    private End check(String file, Model<?> given, ModelOptions options, Map<String, Engine> engines) {
+    private End check(String file, Model<?> given, @Nullable Object first, ModelOptions options, Map<String, Engine> engines) {
         String name = HistoryInput.name(file);
         return guarded(name, () -> {
             Model<?> model = given;
@@ -354,7 +354,7 @@ public final class CheckCommand implements Callable<Integer> {
             Opinions opinions;
             try (CheckProgress progress =
                     new CheckProgress(name, spec.commandLine().getErr())) {
-                recording = new HistoryInput(independent, byTime).read(file, model.keyed());
+                recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
                 history = recording.history();
                 if (history.operations().isEmpty()) {
                     return refuse(name + NOTHING);

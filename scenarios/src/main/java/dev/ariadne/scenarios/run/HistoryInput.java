@@ -26,23 +26,28 @@ record HistoryInput(@Nullable Boolean independent, boolean byTime) {
 
     /** The history in {@code file}, whose values are pairs in any case if {@code keyed}. */
     Recording read(String file, boolean keyed) throws IOException {
+        return read(file, keyed, null);
+    }
+
+    /** Like {@link #read(String, boolean)}. The model's initial value helps to distinguish keys from values. */
+    Recording read(String file, boolean keyed, @Nullable Object initial) throws IOException {
         boolean paired = keyed || Boolean.TRUE.equals(independent);
         Recording recording = file.equals(STANDARD_INPUT)
                 ? JepsenReader.record(name(file), System.in, paired, byTime)
                 : JepsenReader.record(Path.of(file), paired, byTime);
-        return paired || independent != null ? recording : recognised(recording);
+        return paired || independent != null ? recording : inferKeys(recording, initial);
     }
 
-    private static Recording recognised(Recording recording) {
+    private static Recording inferKeys(Recording recording, @Nullable Object initial) {
         History history = recording.history();
         List<String> remarks = new ArrayList<>(recording.remarks());
-        if (KeyedValues.areIn(history)) {
-            remarks.add("values are pairs [key value], so each key is judged alone; --no-independent takes them as they"
-                    + " are");
+        if (KeyedValues.areIn(history, initial)) {
+            remarks.add("values are pairs [key value], so keys were inferred and each key is checked separately;"
+                    + " use --no-independent to treat the pairs as plain values");
             return new Recording(KeyedValues.apart(history), remarks);
         }
         if (KeyedValues.mayBeIn(history)) {
-            remarks.add("warning: all values are pairs and were taken as they are; if they are [key value], say"
+            remarks.add("warning: all values are pairs and were treated as plain values; if they are [key value], use"
                     + " --independent");
         }
         return new Recording(history, remarks);

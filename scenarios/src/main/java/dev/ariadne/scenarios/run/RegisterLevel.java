@@ -4,7 +4,6 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
-import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.search.CausalRegisters;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionReader;
@@ -113,14 +112,6 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
         Object key = operation.key() == null ? "register" : operation.key();
         Object seen = Objects.equals(operation.output(), initial) ? null : operation.output();
         Object step = Arrays.asList(new Keyword(writes ? "w" : "r"), key, writes ? operation.argument() : seen);
-        return new Operation(
-                operation.process(),
-                null,
-                "txn",
-                List.of(step),
-                operation.outcome(),
-                operation.outcome() == Outcome.OK ? List.of(step) : null,
-                operation.invoked(),
-                operation.completed());
+        return operation.withCall(null, "txn", List.of(step), operation.ok() ? List.of(step) : null);
     }
 }
