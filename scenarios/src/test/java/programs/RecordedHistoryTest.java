@@ -1,6 +1,9 @@
 package programs;
 
+import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
+import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +14,7 @@ import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Faults;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -63,8 +67,27 @@ class RecordedHistoryTest {
     private static Machine startServer(Sim sim) {
         Machine server = sim.machine("server");
         server.main(RegisterServer.class.getName());
-        sim.runFor(Duration.ofSeconds(1));
+        sim.runFor(ofSeconds(1));
         return server;
+    }
+
+    @SimTest(seeds = 5)
+    void register_is_linearizable(Sim sim) {
+        sim.server("server", RegisterServer.class).readyOnPort(7000);
+
+        Recorder history = new Recorder();
+        sim.clients(3, client -> {
+            for (int i = 0; i < 20; i++) {
+                String value = client.id() + "." + i;
+                history.write(client.id(), value, () -> send(value));
+                history.read(client.id(), () -> send("?"));
+                Thread.sleep(100);
+            }
+        });
+
+        sim.run(Faults.of(PAUSE, PARTITION).during(ofSeconds(2)));
+
+        Linearizability.assertHolds(Models.register(), history);
     }
 
     @SimTest(seeds = 5)
@@ -86,8 +109,8 @@ class RecordedHistoryTest {
                 sim.after(Duration.ofMillis(400), client::kill);
             }
         }
-        sim.after(Duration.ofMillis(100), () -> server.pause(Duration.ofSeconds(1)));
-        sim.runFor(Duration.ofSeconds(30));
+        sim.after(Duration.ofMillis(100), () -> server.pause(ofSeconds(1)));
+        sim.runFor(ofSeconds(30));
 
         Linearizability.assertHolds(Models.register(), history);
         assertThat(history.history().operations())
@@ -102,12 +125,12 @@ class RecordedHistoryTest {
         Machine server = startServer(sim);
         Recorder history = new Recorder();
         sim.machine("writer").run(() -> history.write("writer", "a", () -> send("a")));
-        sim.runFor(Duration.ofSeconds(1));
+        sim.runFor(ofSeconds(1));
         server.kill();
         server.start();
-        sim.runFor(Duration.ofSeconds(1));
+        sim.runFor(ofSeconds(1));
         sim.machine("reader").run(() -> history.read("reader", () -> send("?")));
-        sim.runFor(Duration.ofSeconds(1));
+        sim.runFor(ofSeconds(1));
 
         assertThatThrownBy(() -> Linearizability.assertHolds(Models.register(), history))
                 .hasMessageStartingWith("The history is not linearizable: lost write.\n");

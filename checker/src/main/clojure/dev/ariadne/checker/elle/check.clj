@@ -1,6 +1,6 @@
 (ns dev.ariadne.checker.elle.check
-  "The checker of isolation as Elle's users call it: options and a history of Clojure maps in, a map with Elle's names out. See
-  dev.ariadne.checker.elle.list-append and dev.ariadne.checker.elle.rw-register."
+  "The isolation checker with Elle's interface. It takes options and a history of Clojure maps, and returns a map with
+  Elle's keys. See dev.ariadne.checker.elle.list-append and dev.ariadne.checker.elle.rw-register."
   (:require [clojure.java.io :as io]
             [dev.ariadne.checker.knossos.history :as history])
   (:import (dev.ariadne.checker.edn Keyword Symbol)
@@ -14,7 +14,7 @@
 (set! *unchecked-math* :warn-on-boxed)
 
 (defn- to-java
-  "A key or value as Java prints it."
+  "Converts a key or value to its Java representation."
   [value]
   (cond
     (keyword? value)    (Keyword. (subs (str value) 1))
@@ -36,7 +36,7 @@
                              (.read recorder (to-java k) (to-java v))
                              (.readUnknown recorder (to-java k)))
       (:w :write :append)  (.write recorder (to-java k) (to-java v))
-      (throw (IllegalArgumentException. (str "a step is [:r k v], [:append k v] or [:w k v], not " (pr-str [f k v])))))))
+      (throw (IllegalArgumentException. (str "a step must be [:r k v], [:append k v] or [:w k v], not " (pr-str [f k v])))))))
 
 (defn- outcome [op]
   (case (:type op)
@@ -45,7 +45,7 @@
     Outcome/UNKNOWN))
 
 (defn- record-history
-  "The transactions of clients, and the operation that stands for each: its completion, or the invocation if it has none."
+  "Returns the clients' transactions, and for each one the operation to report: its completion, or else its invocation."
   [^ObjectKind kind ops]
   (let [ops      (filterv #(integer? (:process %)) ops)
         recorder (TransactionRecorder. kind)
@@ -107,7 +107,7 @@
     (spit (io/file directory "isolation.txt") (str (.headline report) "\n\n" (.text report)))))
 
 (defn check
-  "Judges a history of transactions on one kind of objects; see the namespaces above."
+  "Checks a history of transactions on one kind of object. See the namespace's documentation."
   [kind {:keys [consistency-models anomalies directory] :or {consistency-models [:strict-serializable]}} ops]
   (let [[transactions shown] (record-history kind ops)
         models      (mapv #(ConsistencyModel/named (name %)) consistency-models)

@@ -1,5 +1,5 @@
 (ns dev.ariadne.checker.elle.list-append
-  "Isolation of transactions that read and append to lists, with the function, options and result keys of Elle's list-append:
+  "Checks transactions that read and append to lists, with the function, options and result keys of Elle's list-append:
 
     (require '[dev.ariadne.checker.elle.list-append :as list-append])
     (list-append/check {:consistency-models [:serializable]}
@@ -12,7 +12,7 @@
   (:import (dev.ariadne.checker.transaction.history ObjectKind)))
 
 (defn check
-  "Whether a history is one of the :consistency-models (default: strict-serializable) and free of the :anomalies that are named besides.
-  With a :directory, a page and a text that explain it are written there."
+  "Checks that a history satisfies the :consistency-models (default: strict-serializable) and has none of the
+  additional :anomalies. If :directory is given, writes an HTML and a text report there."
   ([history]      (check {} history))
   ([opts history] (check/check ObjectKind/LIST_APPEND opts history)))

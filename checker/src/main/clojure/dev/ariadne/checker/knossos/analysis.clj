@@ -1,23 +1,23 @@
 (ns dev.ariadne.checker.knossos.analysis
-  "What the searches found, for people. The options of an analysis:
+  "Turns the result of a search into a readable analysis. The options are:
 
-    :max-steps   give up after so many steps of the model
-    :time-limit  give up after so many milliseconds; not for use where the same history has to have the same verdict
+    :max-steps - give up after this many model steps
+    :time-limit - give up after this many milliseconds; this makes the verdict depend on the computer
 
-  Its result:
+  The result has these keys:
 
-    :valid?       true, false, or :unknown if it gave up
-    :analyzer     :linear or :wgl, which decided
-    :op           if not valid, the first :ok that no order explains
-    :previous-ok  the :ok before that, up to which all is well; if unknown, the last of which that is known
-    :last-op      if not valid, with what an order ends that explains all up to there, if with anything
-    :configs      what the object may be like after :previous-ok, or at the end of a valid history: the :model, the :pending
-                  operations that have not happened, and the :last-op that has
-    :final-paths  if not valid, ways on from there, each from operation to operation to the refusal of :op; shorter ones first
-    :cause        if unknown, why: :timeout, or in words
+    :valid? - true, false, or :unknown if the search gave up
+    :analyzer - the search that decided, :linear or :wgl
+    :op - if not valid, the first :ok that no order explains
+    :previous-ok - the :ok before :op; if unknown, the last :ok that is known to have an order
+    :last-op - if not valid, the last operation of an order that explains everything before :op, or nil
+    :configs - the possible configurations after :previous-ok, or at the end of a valid history; each has the :model,
+      the :pending operations that are not linearized, and the :last-op that is
+    :final-paths - if not valid, the paths from those configurations to the rejection of :op, shortest first
+    :cause - if unknown, :timeout or a message
 
-  The verdict comes first: configs and final paths are lazy, are worked out when somebody looks, and end after a few. There are
-  none where wgl decided and it takes linear too long to find them."
+  Configurations and final paths are lazy and limited in number, so they never delay the verdict. They are empty if
+  wgl decided and linear takes too long to find them."
   (:require [dev.ariadne.checker.knossos.budget :as budget]
             [dev.ariadne.checker.knossos.history :as history]
             [dev.ariadne.checker.knossos.model :as model]
@@ -31,15 +31,15 @@
 (set! *unchecked-math* :warn-on-boxed)
 
 (def ^:private ^:const shown
-  "How many configs, and how many final paths."
+  "The maximum number of configurations, and of final paths."
   10)
 
 (def ^:private ^:const explaining
-  "How many steps an explanation may take."
+  "The step budget for an explanation."
   1000000)
 
 (defn kinds
-  "Numbers what is equal among keys: [by key its number, by number the place of the first such key]."
+  "Numbers distinct keys. Returns [the number of each key, the index of the first key with each number]."
   [keys]
   (let [numbers (HashMap.)
         kinds   (int-array (count keys))
@@ -55,13 +55,13 @@
         [kinds (int-array firsts)]))))
 
 (defn- prepare
-  "A model and a history as a search wants them: {:ops …, :problem …, :fresh …}."
+  "Converts a model and a history into the input of a search: {:ops …, :problem …, :fresh …}."
   [model history]
   (let [ops            (history/operations history)
         seen           (mapv #(select-keys (:invoke %) [:f :value]) ops)
         [kinds firsts] (kinds seen)
         known          (mapv seen firsts)
-        _              (run! #(model/step model %) known)    ; refuses what is malformed, even where no search goes
+        _              (run! #(model/step model %) known)    ; rejects malformed operations, even if no search reaches them
         reads          (mapv #(model/read-only? model %) known)]
     {:ops     ops
      :problem (problem/problem (int-array (mapv :called ops))
@@ -75,18 +75,18 @@
                                         %)}))
 
 (defn- op-of
-  "The operation of that number: its :ok or its :invoke."
+  "Returns the :ok or the :invoke of the operation with the given number."
   [{:keys [ops ^Problem problem]} ^long number type]
   (type (ops (aget ^ints (.-origins problem) number))))
 
 (defn- last-op
-  "The last operation of a search that came to the return of another, as it was known by then; nil if there is none."
+  "Returns a search's last operation as it was known at the return of operation at, or nil if there is none."
   [prepared ^long at ^long last]
   (when-not (neg? last)
     (op-of prepared last (if (< last at) :ok :invoke))))
 
 (defn- configs
-  "The configurations of a search that came to the return of that operation."
+  "Returns the configurations of a search that reached the return of operation at."
   [prepared at ends]
   (map (fn [{:keys [model pending last]}]
          {:model   model
@@ -95,7 +95,7 @@
        (take shown ends)))
 
 (defn- longer
-  "The paths that go on from one by an operation that changes something."
+  "Extends a path by each pending operation that changes the state."
   [{:keys [path model pending]}]
   (for [op    pending
         :let  [after (model/step model op)]
@@ -105,8 +105,8 @@
      :pending (remove #(identical? op %) pending)}))
 
 (defn- final-paths
-  "How each way on from configs comes to the refusal of op. One that begins with nothing has no first step: who draws paths
-  wants an :op in each."
+  "Returns the paths from configs to the rejection of op. A path from the initial state has no first step, because
+  tools that draw paths require an :op in each step."
   [configs invoked op]
   (->> (map (fn [{:keys [model last-op pending]}]
               {:path (if last-op [{:op last-op, :model model}] []), :model model, :pending (remove #(identical? invoked %) pending)})
@@ -120,7 +120,7 @@
        (take shown)))
 
 (defn- ends-of
-  "The configurations that a search ends in, if need be found by explain, and none if that takes too long."
+  "Returns a search's final configurations, running explain if necessary. Returns nil if that takes too long."
   [{:keys [problem fresh]} explain found]
   (if-let [ends (:ends found)]
     @ends
@@ -146,7 +146,7 @@
       :unknown {:valid? :unknown, :analyzer analyzer, :previous-ok previous, :cause cause})))
 
 (defn- within
-  "The result of search, which takes a budget, within a time."
+  "Runs search, and stops its budget after the given number of milliseconds."
   [budget millis search]
   (let [alarm (CompletableFuture.)]
     (.thenAccept alarm (reify Consumer
@@ -160,8 +160,7 @@
         (.complete alarm false)))))
 
 (defn analysis
-  "Whether a history is linearizable to a model, according to search; explain is the search for the configurations of an
-  explanation, if search has none."
+  "Checks a history against a model with search. If that search returns no configurations, explain finds them."
   [search explain model history {:keys [max-steps time-limit]}]
   (let [prepared (prepare model history)
         budget   (budget/budget (or max-steps Long/MAX_VALUE))

@@ -1,6 +1,6 @@
 (ns dev.ariadne.checker.knossos.budget
-  "What a search may cost, in steps of the model. Anyone may lower the bound of a search that runs, on whatever thread; the search
-  looks at it before every step, so that nobody polls and the loser of a competition stops at once."
+  "The budget of a search, in model steps. Any thread may lower the bound of a running search. The search checks the
+  bound before every step, so no polling is needed and the loser of a competition stops immediately."
   (:import (clojure.lang Atom)))
 
 (set! *unchecked-math* :warn-on-boxed)
@@ -8,12 +8,12 @@
 (deftype Bound [^long steps cause])
 
 (defn budget
-  "So many steps."
+  "Returns a budget of the given number of steps."
   [^long steps]
   (atom (Bound. steps (str "more than " steps " steps"))))
 
 (defn lower!
-  "Lets the search take no more than that many steps; cause says why."
+  "Lowers the bound to at most the given number of steps, for the given cause."
   [budget ^long steps cause]
   (swap! budget (fn [^Bound bound] (if (< steps (.-steps bound)) (Bound. steps cause) bound))))
 
@@ -23,13 +23,13 @@
   (lower! budget -1 cause))
 
 (defn spent?
-  "True if a search that took that many steps must not take another."
+  "Returns true if a search that has taken this many steps must stop."
   [^Atom budget ^long steps]
   (or (<= (.-steps ^Bound (.deref budget)) steps)
       (.isInterrupted (Thread/currentThread))))
 
 (defn cause
-  "Why a search that stopped did so."
+  "Returns the reason why a search stopped."
   [^Atom budget]
   (if (.isInterrupted (Thread/currentThread))
     "interrupted"

@@ -1,11 +1,11 @@
 (ns dev.ariadne.checker.knossos.competition
-  "Both searches at once, linear and wgl, each the better one where the other is lost.
+  "Runs the linear and wgl searches concurrently, because each is fast on histories that are hard for the other.
 
-  The race is run in steps and not in seconds: as soon as one search has decided, the other may take no more steps than that one
-  took, and the winner is who took fewer, linear if both took as many. So the result, to the last step and operation, does not
-  depend on the machine, and the loser stops at the very step at which it has lost.
+  The race counts steps, not seconds. Once one search has decided, the other may take at most as many steps. The
+  search with fewer steps wins, and linear wins a tie. The result therefore does not depend on the computer, and the
+  loser stops as soon as it has lost.
 
-  To check a history from a REPL, see dev.ariadne.checker.knossos.linear, and read competition for linear."
+  For an example, see dev.ariadne.checker.knossos.linear, and use this namespace instead."
   (:require [dev.ariadne.checker.knossos.analysis :as analysis]
             [dev.ariadne.checker.knossos.budget :as budget]
             [dev.ariadne.checker.knossos.linear :as linear]
@@ -16,7 +16,7 @@
 (set! *unchecked-math* :warn-on-boxed)
 
 (defn- on-a-thread
-  "What f returns, to come."
+  "Runs f on a new thread and returns its future."
   ^CompletableFuture [f]
   (CompletableFuture/supplyAsync
    (reify Supplier
@@ -28,7 +28,7 @@
          (.start))))))
 
 (defn- run
-  "The result of a search, which from then on bounds the other; a search that breaks ends it."
+  "Runs a search. If it decides, its step count bounds the other search. If it throws, the other search stops."
   [search budget]
   (try
     (let [result (search)]
@@ -50,8 +50,8 @@
       (throw (.getCause broken)))))
 
 (defn search
-  "Decides a problem; see the search of dev.ariadne.checker.knossos.linear. If neither search decides, the result is that of the
-  one that knows more."
+  "Decides a problem; see dev.ariadne.checker.knossos.linear/search. If neither search decides, returns the result of
+  the one that got farther."
   [problem fresh budget whole?]
   (when (.isInterrupted (Thread/currentThread))
     (budget/stop! budget "interrupted"))
@@ -65,6 +65,6 @@
       :else                                       wgl)))
 
 (defn analysis
-  "Whether a history is linearizable to a model; see dev.ariadne.checker.knossos.analysis for options and result."
+  "Checks whether a history is linearizable. See dev.ariadne.checker.knossos.analysis for the options and the result."
   ([model history]      (analysis model history {}))
   ([model history opts] (analysis/analysis search linear/search model history opts)))

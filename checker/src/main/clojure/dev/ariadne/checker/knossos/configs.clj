@@ -1,19 +1,18 @@
 (ns dev.ariadne.checker.knossos.configs
-  "Sets of configurations, flat in one array of longs. A configuration is
+  "Sets of configurations, stored in one flat array of longs.
 
-    [head trail mask …]
+  A configuration is [head trail mask …]. The head holds the state and, in wgl, the position of the search. The masks
+  hold the slots of the open operations that are linearized. The trail records how the configuration was reached, and
+  is ignored in comparisons.
 
-  where head tells the state (and in wgl how far the search is), the masks hold the slots of the open operations that are
-  linearized, and trail says how the search came here, which makes no difference between configurations.
-
-  A configuration is covered by one that differs from it, if at all, by having used fewer of the crashed operations: whatever
-  is possible with the others still to come is possible with these to spare. What is covered does not enter a set."
+  One configuration covers another if they differ at most in that the first has used fewer crashed operations. Every
+  continuation of the second is then also possible from the first. A covered configuration is not added to a set."
   (:import (java.util Arrays)))
 
 (set! *unchecked-math* :warn-on-boxed)
 
 (defn configuration
-  "Room for one configuration."
+  "Allocates one configuration."
   ^longs [^long words]
   (long-array (+ 2 words)))
 
@@ -42,7 +41,7 @@
     (bit-xor mixed (unsigned-bit-shift-right mixed 32))))
 
 (defn- hashed
-  "The hash of what two configurations must agree in for one to cover the other: the head and the masks up to end."
+  "Hashes the parts that must be equal for one configuration to cover another: the head and the masks up to end."
   ^long [^longs data ^long start ^long end]
   (loop [i 2, hash (mix 0 (aget data start))]
     (if (< i end)
@@ -50,7 +49,8 @@
       hash)))
 
 (defn- covers?
-  "Whether the configuration that starts there agrees with config, up to end, and has no more of the crashed operations."
+  "Returns whether the configuration at start equals config up to end, and has used only crashed operations that config
+  has used."
   [^longs data ^long start ^longs config ^long end]
   (and (= (aget data start) (aget config 0))
        (loop [i 2]
@@ -72,8 +72,8 @@
   (^long place [^longs config])
   (^void lengthen []))
 
-;; Invariant: table, an open hash table, holds each number once, as one more, and is at most half full. Numbers are in order of
-;; arrival. Of two configurations of which one covers the other, the one that came later is the one that covers.
+;; Invariant: table is an open-addressing hash table that holds each number plus one, and is at most half full. Numbers
+;; are in order of insertion. If one configuration covers another, the covering one was added later.
 (deftype Flat [^long stride ^long end
                ^:unsynchronized-mutable ^longs data
                ^:unsynchronized-mutable ^ints table
@@ -116,14 +116,14 @@
   (load [_ number config]
     (System/arraycopy data (* number stride) config 0 stride))
   (clear [_]
-    ;; a set that was large once must not cost its clearing ever after
+    ;; A set that was once large must not stay expensive to clear.
     (if (< (* 8 size) (alength table))
       (set! table (int-array fewest))
       (Arrays/fill table (int 0)))
     (set! size 0)))
 
 (defn configs
-  "No configurations yet, with masks of so many words, crashed operations beginning in that word."
+  "Returns an empty set with masks of the given number of words. The slots of crashed operations start in word lost."
   [^long words ^long lost]
   (let [stride (+ 2 words)]
     (Flat. stride (+ 2 lost) (long-array (* fewest stride)) (int-array fewest) 0)))

@@ -1,5 +1,5 @@
 (ns dev.ariadne.checker.knossos.facade
-  "The searches as Java sees them, over its histories and models. Called by dev.ariadne.checker.knossos.Knossos alone."
+  "Adapts the searches to Java's histories and models. Only dev.ariadne.checker.knossos.Knossos calls this namespace."
   (:require [dev.ariadne.checker.knossos.analysis :as analysis]
             [dev.ariadne.checker.knossos.budget :as budget]
             [dev.ariadne.checker.knossos.competition :as competition]
@@ -18,7 +18,7 @@
 (set! *unchecked-math* :warn-on-boxed)
 
 (defn- kind
-  "What a model of Java's may look at; operations that agree in it do the same."
+  "Returns the parts of an operation on which a Java model may depend."
   [^Operation op]
   [(.key op) (.function op) (.input op) (.ok op) (.output op)])
 
@@ -29,7 +29,7 @@
   (if (.ok op) (.deadline op) -1))
 
 (defn- problem-of
-  "The problem that operations pose, and how to make transitions for it."
+  "Returns the problem for the operations, and a function that creates its transitions."
   [^Model model ops]
   (let [[kinds firsts] (analysis/kinds (mapv kind ops))
         known          (mapv ops firsts)
@@ -58,7 +58,7 @@
   (verdict competition/search model operations limits))
 
 (defn- from-java
-  "An EDN value of Java's as Clojure has it."
+  "Converts a Java EDN value to Clojure."
   [value]
   (condp instance? value
     Keyword (keyword (.name ^Keyword value))
@@ -69,7 +69,7 @@
     value))
 
 (defn- to-java
-  "A value of Clojure's as Java has EDN. A record is tagged with its name."
+  "Converts a Clojure value to Java EDN. A record is tagged with its name."
   [value]
   (cond
     (keyword? value)            (Keyword. (subs (str value) 1))
@@ -83,8 +83,8 @@
     :else                       value))
 
 (defn- events
-  "An operation as the events of a Clojure history. One that never ended crashes as soon as it is asked for, so that its client may
-  go on."
+  "Converts an operation to the events of a Clojure history. An operation that never completed crashes immediately, so
+  that its client may continue."
   [^Operation op]
   (let [event (fn [^Moment at type value]
                 (cond-> {:process (.process op), :type type, :f (keyword (.function op)), :value (from-java value),
@@ -98,7 +98,7 @@
        Outcome/UNKNOWN (event end :info (.input op)))]))
 
 (defn analysis
-  "The analysis of operations by competition, within so many steps, to a model of this port."
+  "Analyzes operations with the competition, a named Clojure model and a step budget."
   [model initial operations max-steps]
   (to-java (competition/analysis (model/named model (from-java initial))
                                  (sort-by :index (mapcat events operations))

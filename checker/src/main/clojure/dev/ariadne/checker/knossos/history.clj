@@ -1,13 +1,12 @@
 (ns dev.ariadne.checker.knossos.history
-  "Histories are vectors of operations, each a map of :process, :type, :f and :value, perhaps :index and :time: an :invoke when
-  a process asks, and when it learns how that ended an :ok (it happened), :fail (it did not) or :info (it crashed: nobody knows).
-
-  A file with a vector or list of them, as Jepsen writes it, is read by
+  "A history is a vector of events. Each is a map with :process, :type, :f and :value, and optionally :index and :time.
+  The type is :invoke for a request, and then :ok (it succeeded), :fail (it had no effect) or :info (it crashed, so it
+  is indeterminate). To read a file that Jepsen wrote:
 
     (clojure.edn/read-string {:default (fn [_ op] op)} (slurp file))
 
-  An :info of a process that asked for nothing, such as a nemesis, is a remark and no operation. A process whose operation
-  crashed may ask again; what crashed stays open to the end.")
+  An :info from a process without an open operation, such as a nemesis, is not an operation. A process may continue
+  after a crash, and the crashed operation stays open to the end.")
 
 (set! *unchecked-math* :warn-on-boxed)
 
@@ -16,14 +15,14 @@
           (str "event " place ": process " (pr-str (:process op)) " " what))))
 
 (defn index
-  "The history with an :index in every operation: its own where all have one, else its place, counting from 0."
+  "Returns the history with an :index in every event. Existing indices are kept if every event has one."
   [history]
   (if (every? :index history)
     (vec history)
     (vec (map-indexed #(assoc %2 :index %1) history))))
 
 (defn pairs
-  "Places of invocations in order, each with the place of its completion, nil where there is none: [[invoked completed] …]."
+  "Returns [[invoked completed] …], the position of each invocation and that of its completion or nil."
   [history]
   (loop [place 0, events (seq history), open {}, ended (sorted-map)]
     (if events
@@ -36,16 +35,16 @@
                         (recur (inc place) (next events) (assoc open process place) (assoc ended place nil)))
           (:ok :fail) (if asked
                         (recur (inc place) (next events) (dissoc open process) (assoc ended asked place))
-                        (refuse place op "completes what it never invoked"))
+                        (refuse place op "completes an operation that it never invoked"))
           :info       (recur (inc place) (next events) (dissoc open process)
                              (if asked (assoc ended asked place) ended))
           (refuse place op (str "has the :type " (pr-str (:type op)) ", not :invoke, :ok, :fail or :info"))))
       (vec ended))))
 
 (defn complete
-  "The history as if every process had known from the start what it learned at the end. Where an operation came back :ok, its
-  invocation gets the value of its completion, such as what a read saw; where it failed, each of the two gets the value it has
-  not from the other, and the invocation :fails? true. A crashed one keeps what it asked for."
+  "Copies results into invocations. The invocation of an :ok operation gets the value of its completion, such as the
+  result of a read. For a failed operation, a missing value is copied in either direction, and the invocation gets
+  :fails? true. A crashed operation is unchanged."
   [history]
   (let [history (vec history)]
     (reduce (fn [known [invoked completed]]
@@ -64,8 +63,8 @@
             (pairs history))))
 
 (defn operations
-  "What may have happened in a history, in order of invocation: {:invoke op, :called place, :ok op or nil, :returned place or
-  nil}. The values are those of complete, and places count events from 0."
+  "Returns the operations that did not fail, in order of invocation, as {:invoke op, :called position, :ok op or nil,
+  :returned position or nil}. Values are filled in by complete, and positions count from 0."
   [history]
   (let [known (complete (index history))]
     (into []

@@ -1,13 +1,15 @@
 (ns dev.ariadne.checker.knossos.linear
-  "Just-in-time linearization (Lowe 2016, §4). The search goes once through the history with the set of all configurations that
-  explain it so far: which of the open operations are linearized, and the state that leaves. A call adds but a possibility.
-  At a return each configuration in which the operation is not linearized yet is continued, by open operations in any order, to
-  where it is; those that cannot be are dropped. The first return that leaves none is the first that no order explains.
+  "Just-in-time linearization (Lowe 2016, §4). The search makes one pass over the history with the set of all
+  configurations that explain it so far. A configuration is a state and the set of open operations that are
+  linearized. A call only makes an operation available. At a return, each configuration that has not linearized the
+  operation is extended by open operations in every order until it has, or is dropped. The first return that leaves no
+  configuration is the first that no order explains.
 
-  Beyond the paper, each for a reason that keeps the verdict as it is:
-  - an operation that only reads is linearized as soon as it is possible: whatever could follow without it can follow with it;
-  - a crashed operation is not linearized where it changes nothing: later it may do more, or need not happen at all;
-  - of crashed operations of one kind the oldest goes first: they are open to the end, so the younger can take its place.
+  Three optimizations go beyond the paper, and none affects the verdict:
+
+    - A read-only operation is linearized as soon as it is legal, because that excludes no continuation.
+    - A crashed operation is not linearized where it changes nothing, because it is optional and may be useful later.
+    - Among equal crashed operations the oldest goes first, because all stay open and are interchangeable.
 
   To check a history from a REPL:
 
@@ -42,8 +44,9 @@
   (ends [])
   (path []))
 
-;; Invariants between events: now has all configurations, up to what the reasons above spare; the first open of pending are the
-;; open operations, in order of call. next and work are for a return: what explains it, and what does not yet.
+;; Invariants between events: now holds all configurations that the optimizations keep, and the first open entries of
+;; pending are the open operations in order of call. During a return, next holds the configurations that explain it, and
+;; work holds those that do not yet.
 (deftype Search [^long completed ^ints slots ^Moves moves ^Transitions table ^Trail trail
                  ^longs from ^longs to ^ints pending ^Configs work
                  ^:unsynchronized-mutable ^Configs now
@@ -54,11 +57,11 @@
     (aset pending open (int op))
     (set! open (inc open)))
 
-  ;; Linearizes in to the open reads that are possible.
+  ;; Linearizes the legal open reads in the configuration to.
   (settle [_]
     (.observe moves to (aget to 0) pending 0 open))
 
-  ;; Puts to where it belongs, which is next if the operation in that slot is linearized; the slot is free then.
+  ;; Adds the configuration to to next, freeing the slot, if that slot is linearized. Otherwise adds it to work.
   (sort [_ slot]
     (if (configs/holds? to slot)
       (do (configs/unmark! to slot)
@@ -66,7 +69,7 @@
       (.add work to))
     nil)
 
-  ;; Continues a configuration of work by one operation, in every way.
+  ;; Extends a configuration of work by each possible operation.
   (expand [this number slot]
     (.load work number from)
     (loop [i 0]
@@ -80,7 +83,7 @@
             (.sort this slot))
           (recur (inc i))))))
 
-  ;; Whether an order explains the return of op. If not, or if there was no time left to know, all is left as it was before.
+  ;; Returns whether an order explains the return of op. If none does, or the budget runs out, nothing changes.
   (return [this op]
     (let [slot (aget slots op)]
       (.clear next)
@@ -131,15 +134,14 @@
     (.path trail (aget from 1))))
 
 (defn search
-  "Decides a problem; fresh makes transitions for it within a budget. A map of :analyzer, :answer (true, false, :unknown), the :steps it took, and
+  "Decides a problem. The function fresh creates its transitions for a budget. Returns a map with :analyzer, :answer
+  (true, false or :unknown), :steps, and these keys, in which operations are numbers:
 
-    :at     the operation whose return no order explains or, if unknown, the one before which all is well
-    :last   the last operation of an order that explains all before, or -1
-    :cause  why that is not known
-    :order  operations in an order that explains all, if whole? asks for one
-    :ends   delayed: the configurations before :at, or at the end, each the :model, the :pending operations and the :last one
-
-  where operations are numbers."
+    :at - the operation whose return no order explains or, if unknown, the one that the search reached
+    :last - the last operation of an order that explains all earlier returns, or -1
+    :cause - why the answer is unknown
+    :order - a valid order of the operations, if whole? is true
+    :ends - a delay of the configurations before :at or at the end, each with :model, :pending and :last"
   [^Problem problem fresh budget whole?]
   (let [words        (.-words problem)
         lost         (.-lost problem)
@@ -166,6 +168,6 @@
             :else                          (result false {:at (- -1 code)})))))))
 
 (defn analysis
-  "Whether a history is linearizable to a model; see dev.ariadne.checker.knossos.analysis for options and result."
+  "Checks whether a history is linearizable. See dev.ariadne.checker.knossos.analysis for the options and the result."
   ([model history]      (analysis model history {}))
   ([model history opts] (analysis/analysis search search model history opts)))

@@ -1,17 +1,16 @@
 (ns dev.ariadne.checker.knossos.model
-  "Sequential specifications: what an object does with one operation at a time.
+  "Sequential specifications of objects. A model is an immutable value. A step returns the next model, or an
+  inconsistency with a reason:
 
-  A model is an immutable value, and a step leads to the next one or to an inconsistency that says why not:
+    (step (cas-register 0) {:f :cas, :value [0 3]}) ; returns a cas-register of 3
+    (step (cas-register 0) {:f :read, :value 3}) ; returns an inconsistency
 
-    (step (cas-register 0) {:f :cas, :value [0 3]})   ; => a cas-register of 3
-    (step (cas-register 0) {:f :read, :value 3})      ; => inconsistent: …
+  A model may depend only on an operation's :f and :value, because the searches treat operations that agree in both as
+  equal. A read with the value nil has an unrecorded result, and is possible in any state. An unsupported :f causes an
+  IllegalArgumentException.
 
-  Of an operation a model sees :f and :value alone, because the searches treat operations that agree in both as one. A value of
-  nil that the model does not know from the invocation is an answer nobody kept: such a read is always possible, whatever the
-  object holds. An :f that a model does not have is the caller's mistake, and an IllegalArgumentException.
-
-  To add a model, write a record with Model inline. It needs = and hash, which records have, and it should not be lazy inside.
-  Observer is a hint that spares the searches orders that differ in nothing."
+  To add a model, define a record that implements Model inline. It needs = and hash, which records provide, and should
+  contain no lazy values. Implementing Observer lets the searches skip equivalent orders."
   (:refer-clojure :exclude [set])
   (:require [clojure.string :as string])
   (:import (clojure.lang ILookup PersistentQueue)
@@ -22,11 +21,11 @@
 
 (defprotocol Model
   (step [model op]
-    "The model after op, or something inconsistent? if op cannot happen here with that value."))
+    "Returns the model after op, or an inconsistency if op is impossible with that value."))
 
 (defprotocol Observer
   (read-only? [model op]
-    "True only if op leaves every model that allows it as it is. False is always right."))
+    "Returns true only if op never changes the state. False is always safe."))
 
 (extend-protocol Observer
   Object
@@ -50,8 +49,8 @@
   (.write out (str model)))
 
 (defn inconsistent
-  "Where a step leads that cannot happen. The message, under :msg, says why: a string or, since searches refuse more than people
-  look at, a function that makes one."
+  "Returns the result of an impossible step, with the reason under :msg. The message may be a function that returns a
+  string, because searches reject many more steps than they report."
   [message]
   (->Inconsistent message))
 
@@ -64,7 +63,7 @@
 
 (defn- malformed [op expected]
   (throw (IllegalArgumentException.
-          (str (pr-str (:f op)) " wants " expected ", not " (pr-str (:value op))))))
+          (str (pr-str (:f op)) " requires " expected ", not " (pr-str (:value op))))))
 
 (defrecord Noop []
   Model
@@ -93,7 +92,7 @@
   (read-only? [_ op] (= :read (:f op))))
 
 (defn register
-  "Holds one value, nil at first: :read v, :write v."
+  "Returns a register with :read v and :write v. The default initial value is nil."
   ([] (register nil))
   ([value] (->Register value)))
 
@@ -116,7 +115,7 @@
   (read-only? [_ op] (= :read (:f op))))
 
 (defn cas-register
-  "A register with :cas [from to], which happens only where from is held. One that found another value is a failed operation."
+  "Returns a register that also has :cas [from to], which requires the value from. Record a miss as a failed operation."
   ([] (cas-register nil))
   ([value] (->CASRegister value)))
 
@@ -147,7 +146,8 @@
     (and (= :txn (:f op)) (every? #(= :read (first %)) (micro-steps op)))))
 
 (defn multi-register
-  "Registers by key, from a map: :txn [[:read k v] [:write k v] …], one after the other and all at once."
+  "Returns several registers, initialized from a map. :txn [[:read k v] [:write k v] …] runs its steps in order and
+  atomically."
   [values]
   (->MultiRegister values))
 
@@ -160,7 +160,7 @@
       (unknown "mutex" op ":acquire, :release"))))
 
 (defn mutex
-  "A lock, free at first, that anyone may release: :acquire, :release."
+  "Returns an initially free lock with :acquire and :release. Any process may release it."
   []
   (->Mutex false))
 
@@ -180,7 +180,7 @@
   (read-only? [_ op] (= :read (:f op))))
 
 (defn set
-  "A set, empty at first: :add v, :read s, where s is all that was added."
+  "Returns an initially empty set with :add v and :read s, where s is the whole set."
   []
   (->GrowingSet #{}))
 
@@ -203,7 +203,8 @@
         (unknown "fifo-queue" op ":enqueue, :dequeue")))))
 
 (defn fifo-queue
-  "A queue, empty at first: :enqueue v, :dequeue v, where v is the first. A dequeue whose answer nobody kept takes the first."
+  "Returns an initially empty FIFO queue with :enqueue v and :dequeue v. A dequeue with the value nil removes the first
+  element."
   []
   (->FIFOQueue PersistentQueue/EMPTY))
 
@@ -221,18 +222,18 @@
         (unknown "unordered-queue" op ":enqueue, :dequeue")))))
 
 (defn unordered-queue
-  "A bag, empty at first: :enqueue v, :dequeue v, where v is any that waits. A crashed dequeue that named no value is never
-  possible, and need not be: whatever else happens would be possible without it as well."
+  "Returns an initially empty bag with :enqueue v and :dequeue v, where v is any element. A crashed dequeue without a
+  value is never possible. That is safe, because every other operation is also possible without it."
   []
   (->UnorderedQueue {}))
 
 (defn- starting
-  "A function from the first state, nil or something of that type, to the model that make makes of it."
+  "Returns a function that checks that an initial state is nil or has the given type, and passes it to make."
   [model-name type description make]
   (fn [initial]
     (when-not (or (nil? initial) (instance? type initial))
       (throw (IllegalArgumentException.
-              (str model-name " starts with " description ", not " (pr-str initial)))))
+              (str "the initial state of " model-name " must be " description ", not " (pr-str initial)))))
     (make initial)))
 
 (def ^:private by-name
@@ -245,13 +246,13 @@
                          (nil free) (mutex)
                          held       (->Mutex true)
                          (throw (IllegalArgumentException.
-                                 (str "mutex starts free or held, not " (pr-str state))))))
+                                 (str "the initial state of mutex must be free or held, not " (pr-str state))))))
    "set"             (starting "set" Collection "a list" #(->GrowingSet (clojure.core/set %)))
    "fifo-queue"      (starting "fifo-queue" Collection "a list" #(->FIFOQueue (into PersistentQueue/EMPTY %)))
    "unordered-queue" (starting "unordered-queue" Collection "a list" #(->UnorderedQueue (frequencies %)))})
 
 (defn named
-  "The model of that name with that first state, nil being its own: an empty register, set or queue, no registers, free."
+  "Returns the named model with the given initial state. For nil, the model is empty or free."
   [model-name initial]
   (if-let [make (by-name model-name)]
     (make initial)

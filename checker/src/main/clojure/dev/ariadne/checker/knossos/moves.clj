@@ -1,6 +1,6 @@
 (ns dev.ariadne.checker.knossos.moves
-  "The ways on from a configuration that both searches have in common, by what they spare themselves beyond the papers, for
-  reasons that are told in dev.ariadne.checker.knossos.linear."
+  "The moves from a configuration, which both searches share. They include the optimizations that
+  dev.ariadne.checker.knossos.linear describes."
   (:require [dev.ariadne.checker.knossos.configs :as configs]
             dev.ariadne.checker.knossos.problem
             dev.ariadne.checker.knossos.trail
@@ -18,8 +18,8 @@
 
 (deftype OfProblem [^ints slots ^ints kinds ^booleans readers ^ints elders ^Transitions table ^Trail trail]
   Moves
-  ;; The state after op, or -1 if it cannot happen, has happened, or has to wait for an older one of its kind. One that only reads
-  ;; is never next: if possible, it is linearized already.
+  ;; Returns the state after op, or -1 if op is impossible, is already linearized, or must wait for an older equal
+  ;; operation. A read-only operation is never next, because it is linearized as soon as it is legal.
   (after [_ from state op]
     (cond
       (aget readers op)                     -1
@@ -30,14 +30,14 @@
           -1
           (.next table state (aget kinds op))))))
 
-  ;; Makes to what from is once op is linearized, with a head of its own.
+  ;; Copies from into to, linearizes op there, and sets the new head.
   (take [_ from op to head]
     (configs/copy! from to)
     (aset to 0 head)
     (aset to 1 (.add trail (aget from 1) op))
     (configs/mark! to (aget slots op)))
 
-  ;; Linearizes in config, whose state that is, those of ops[start … end) that only read and are possible. No and: it would box.
+  ;; Linearizes the legal read-only operations of ops[start … end) in config. Nested whens avoid the boxing of and.
   (observe [_ config state ops start end]
     (loop [i start]
       (when (< i end)
@@ -51,6 +51,6 @@
           (recur (inc i)))))))
 
 (defn moves
-  "The moves of a problem, whose steps go through that table and whose ways are kept in that store."
+  "Returns the moves of a problem, using the given transition table and trail store."
   [^Problem problem table trail]
   (OfProblem. (.-slots problem) (.-kinds problem) (.-readers problem) (.-elders problem) table trail))

@@ -1,29 +1,28 @@
 (ns dev.ariadne.checker.knossos.problem
-  "A history as the searches want it: arrays of ints.
-
-  Operations are numbered: first those that answered, in order of return, then the crashed ones, in order of call. What is open
-  at the same time has different slots, and a slot is free again after the return, so that masks of slots are as long as the
-  history is concurrent. Crashed operations keep their slots, which are in words of their own, after the others."
+  "A history as int arrays for the searches. Successful operations are numbered first, in order of return, and crashed
+  ones follow in order of call. Concurrent operations have different slots, and a slot is reused after its return, so
+  masks are only as wide as the concurrency. Crashed operations keep their slots, which are in separate words after
+  the others."
   (:import (java.util Arrays BitSet)))
 
 (set! *unchecked-math* :warn-on-boxed)
 
 (deftype Problem
          [^long total         ; operations of the history that did not fail
-          ^long size          ; those that matter: a crashed one that only reads does not
-          ^long completed     ; those of them that answered
+          ^long size          ; those operations, without crashed reads
+          ^long completed     ; the successful ones among them
           ^long words         ; length of masks
          ^long lost          ; in which word of a mask the slots of crashed operations begin
           origins             ; by operation: its number among those that did not fail
           events              ; calls and returns in order of time: o is the call of operation o, (- -1 o) its return
           slots               ; by operation
-          kinds               ; by operation: operations of a kind do the same
+          kinds               ; by operation: its kind; operations of one kind behave the same
           readers             ; by operation: whether it is known to change nothing
-          elders              ; by crashed operation: the one before it of that kind, or -1, as for any other operation
-          returns])           ; by operation that answered: place of its return in the history
+          elders              ; by crashed operation: the previous crashed one of its kind; otherwise -1
+          returns])           ; by successful operation: position of its return in the history
 
 (defn- sorted
-  "Sorts keys, in place, and gives the low 31 bits of each."
+  "Sorts keys in place, and returns the low 31 bits of each."
   ^ints [^longs keys]
   (Arrays/sort keys)
   (let [low (int-array (alength keys))]
@@ -35,7 +34,7 @@
   (bit-or (bit-shift-left place 31) low))
 
 (defn- numbering
-  "The numbers, among those that did not fail, of the operations that matter, in the order in which they are numbered here."
+  "Returns the original number of each relevant operation, in this problem's order."
   ^ints [^ints called ^ints returned ^booleans reads]
   (let [keys (long-array (alength called))]
     (loop [i 0, n 0]
@@ -67,7 +66,7 @@
   (quot (+ slots 63) 64))
 
 (defn- assign-slots
-  "Fills slots, and gives the number of words that those of operations that answer take."
+  "Fills slots, and returns the number of words that the slots of successful operations need."
   ^long [^ints events ^ints slots ^long completed]
   (let [taken (BitSet.)]
     (loop [i 0, most 0]
@@ -100,8 +99,8 @@
     elders))
 
 (defn problem
-  "Of operations that did not fail, in order of call, by place of call, place of return (-1 for a crashed one), kind, and whether
-  they are known to change nothing."
+  "Builds a problem from the operations that did not fail, in order of call. The arrays hold each one's call position,
+  return position (-1 if it crashed), kind, and whether it is read-only."
   [^ints called ^ints returned ^ints kinds ^booleans reads]
   (let [origins   (numbering called returned reads)
         size      (alength origins)

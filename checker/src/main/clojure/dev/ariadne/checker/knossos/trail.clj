@@ -1,6 +1,6 @@
 (ns dev.ariadne.checker.knossos.trail
-  "How a search came where it is. A trail is a number, 0 where nothing is linearized yet; adding an operation gives another, and
-  the same trail may be continued in several ways."
+  "Records how a search reached a configuration. A trail is a number, and 0 is the empty trail. Adding an operation
+  returns a new trail, and one trail may be extended in several ways."
   (:import (java.util Arrays)))
 
 (set! *unchecked-math* :warn-on-boxed)
@@ -10,14 +10,14 @@
   (^long last [^long trail])
   (path [^long trail]))
 
-;; Keeps no more than the last operation: the trail is one more than its number.
+;; Keeps only the last operation. The trail is its number plus one.
 (deftype LastOnly []
   Trail
   (add [_ _ op] (inc op))
   (last [_ trail] (dec trail))
   (path [_ _] []))
 
-;; Keeps all of them: befores[i] and ops[i] are the trail continued by trail i and with what. 0 is its own predecessor.
+;; Keeps all operations. Trail i extends trail befores[i] with ops[i]. Trail 0 is its own predecessor.
 (deftype Whole [^:unsynchronized-mutable ^ints befores
                 ^:unsynchronized-mutable ^ints ops
                 ^:unsynchronized-mutable ^long size]
@@ -40,7 +40,7 @@
           (recur (long (aget befores trail)) (conj path (aget ops trail))))))))
 
 (defn trails
-  "A store of trails; whole? if someone will ask for more than the last operation, which costs memory."
+  "Returns a store of trails. If whole? is true it keeps complete paths, which costs memory."
   [whole?]
   (if whole?
     (Whole. (int-array 64) (doto (int-array 64) (aset 0 (int -1))) 1)

@@ -1,9 +1,7 @@
 (ns dev.ariadne.checker.knossos.transitions
-  "The transitions between an object's states that a search has asked for, each computed once. States are numbered as they turn
-  up, the first being 0; nothing is enumerated that no search has reached, so that a model may have any number of states. To ask
-  for one, known or not, is a step, and steps are what a search has a budget of.
-
-  Not thread-safe: each search has its own."
+  "A cache of the state transitions that a search has requested. States are numbered from 0 as they are reached and are
+  never enumerated, so a model may have any number of them. Each request counts as one step of the budget, even if it
+  is cached. Not thread-safe; each search has its own table."
   (:require [dev.ariadne.checker.knossos.budget :as budget])
   (:import (java.util ArrayList HashMap)))
 
@@ -19,7 +17,8 @@
   (^long known [^long state ^long kind]))
 
 (defn- place
-  "Where a key is or belongs in an open hash table of keys, whose length is a power of two. Keys are positive, 0 is no key."
+  "Returns the position of a key in an open-addressing table whose length is a power of two. Keys are positive, and 0
+  marks a free position."
   ^long [^longs keys ^long key]
   (let [mixed (* key -7046029254386353131)
         mask  (dec (alength keys))]
@@ -83,8 +82,8 @@
           number)))))
 
 (defn transitions
-  "No transitions yet, of an object that starts in initial. (step state kind) is the state after an operation of that kind, a
-  number from 0, or nil if it cannot happen there."
+  "Returns an empty table for an object that starts in initial. (step state kind) must return the next state, or nil if
+  the operation is impossible. Kinds are numbered from 0."
   [step initial budget]
   (let [states  (doto (ArrayList.) (.add initial))
         numbers (doto (HashMap.) (.put initial 0))]

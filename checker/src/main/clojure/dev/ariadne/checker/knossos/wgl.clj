@@ -1,13 +1,13 @@
 (ns dev.ariadne.checker.knossos.wgl
-  "Depth-first search for an order (Wing and Gong 1993) with Lowe's memory (2016, §3): where the same operations are linearized
-  and the state is the same, what follows is the same, so that no configuration is entered twice.
+  "Depth-first search for an order (Wing and Gong 1993) with Lowe's memoization (2016, §3). The same linearized
+  operations and state allow the same continuations, so no configuration is entered twice.
 
-  The next operation is one that was called before the first return still unexplained, which is where the search is. Those that
-  answer come first, the most urgent before the others, and the crashed ones, none of which has to happen, last. Lowe lifts what
-  is linearized out of a linked list; here its slots are marked, as in linear, so that a configuration is short. What linear
-  spares itself beyond the paper is spared here too, and a crashed operation of which the next crashed one leaves no trace.
+  The next operation must have been called before the first unexplained return. Successful operations are tried first,
+  in order of return. Crashed ones are tried last, because they are optional. Lowe removes linearized operations from
+  a linked list. This search marks their slots instead, as linear does, which keeps configurations short. It uses the
+  optimizations of linear, and also skips a crashed operation whose effect the next crashed one erases.
 
-  To check a history from a REPL, see dev.ariadne.checker.knossos.linear, and read wgl for linear."
+  For an example, see dev.ariadne.checker.knossos.linear, and use this namespace instead."
   (:require [dev.ariadne.checker.knossos.analysis :as analysis]
             [dev.ariadne.checker.knossos.budget :as budget]
             [dev.ariadne.checker.knossos.configs :as configs]
@@ -45,12 +45,12 @@
 (defn- head ^long [^long frontier ^long state]
   (bit-or (bit-shift-left frontier 32) state))
 
-;; A configuration is at a frontier, the first return that it does not explain; its head is the state and, above it, the frontier.
-;; visited has all configurations that were entered. numbers[0 … depth] are those on the way to the present one, which is from;
-;; cursors[0 … depth] tell how many candidates of each have been tried. Invariant: some order explains all before
-;; deepest, and ends with last, or has no operation.
+;; A configuration's frontier is the first return that it does not explain. Its head holds the frontier above the state.
+;; visited holds every configuration entered. numbers[0 … depth] is the path to the current configuration, from, and
+;; cursors[0 … depth] counts the candidates tried at each level. Invariant: some order explains all returns before
+;; deepest, and is empty or ends with last.
 (deftype Search [^long completed ^ints slots ^ints kinds ^Moves moves
-                 ^ints open     ; for each return, from starts on, what is open then and answers, the earliest answer first
+                 ^ints open     ; for each return, from starts on, the open successful operations in order of return
                  ^ints starts
                  ^ints crashed  ; how many crashed operations were called before each return
                  ^Transitions table ^Trail trail ^Configs visited
@@ -64,7 +64,7 @@
   (deepest [_] deepest)
   (last [_] last)
 
-  ;; Moves to past the returns that it explains, and linearizes the open reads that are possible on the way.
+  ;; Advances the configuration to past the returns that it explains, linearizing legal open reads on the way.
   (settle [_]
     (let [here (frontier to)]
       (when (< here completed)
@@ -75,15 +75,15 @@
           (aset to 0 (head (inc here) (state to)))
           (recur)))))
 
-  ;; Whether a crashed operation, which leads from from to the state after, changes nothing, or makes up for what a crashed one
-  ;; just before it did, so that the one before might as well not have happened.
+  ;; Returns whether a crashed operation that leads to the state after is useless: it changes nothing, or it erases the
+  ;; effect of the crashed operation just before it.
   (idle [_ op after]
     (or (= after (state from))
         (and (<= completed (.last trail (aget from 1)))
              (do (.load visited (aget numbers (dec depth)) to)
                  (= after (.next table (state to) (aget kinds op)))))))
 
-  ;; Makes to what from is after op; false if it cannot happen there, or need not.
+  ;; Sets to to the configuration after op. Returns false if op is impossible or useless.
   (advance [this op]
     (let [after (.after moves from (state from) op)]
       (if (or (neg? after)
@@ -93,7 +93,7 @@
             (.settle this)
             true))))
 
-  ;; Goes from from to to, which is new.
+  ;; Descends into the new configuration to.
   (enter [_]
     (set! depth (inc depth))
     (when (= depth (alength numbers))
@@ -147,7 +147,7 @@
     (.path trail (aget from 1))))
 
 (defn- openings
-  "What is open at each return and answers, as the search has it: [open starts crashed]."
+  "Returns [open starts crashed], which list the operations that are open at each return."
   [^Problem problem]
   (let [completed    (.-completed problem)
         ^ints events (.-events problem)
@@ -179,7 +179,7 @@
       [open starts crashed])))
 
 (defn search
-  "Decides a problem; see the search of dev.ariadne.checker.knossos.linear. This one knows :ends only if the answer is true."
+  "Decides a problem; see dev.ariadne.checker.knossos.linear/search. The result has :ends only if the answer is true."
   [^Problem problem fresh budget whole?]
   (let [[open starts crashed] (openings problem)
         ^Transitions table (fresh budget)
@@ -199,6 +199,6 @@
       :unknown (assoc found :at (.deepest search) :cause (budget/cause budget)))))
 
 (defn analysis
-  "Whether a history is linearizable to a model; see dev.ariadne.checker.knossos.analysis for options and result."
+  "Checks whether a history is linearizable. See dev.ariadne.checker.knossos.analysis for the options and the result."
   ([model history]      (analysis model history {}))
   ([model history opts] (analysis/analysis search linear/search model history opts)))

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads EDN forms one after another, from a text of any length.
+ * A streaming parser for EDN. Malformed input causes an {@link EdnException}.
  *
- * <p>{@code nil} is null; integers are {@code Long}, or {@code BigInteger} where they do not fit; other numbers are {@code
- * Double}, {@code BigDecimal} when marked {@code M}, or {@link Ratio}; vectors and lists are both {@code List}, since EDN holds
- * them equal; maps and sets keep the order of the text; metadata is left out. All collections are unmodifiable. Errors are
- * {@link EdnException}.
+ * <p>{@code nil} becomes null. Integers become {@code Long}, or {@code BigInteger} if they do not fit. Other numbers
+ * become {@code Double}, {@code BigDecimal} (with the suffix {@code M}) or {@link Ratio}. Vectors and lists both become
+ * {@code List}, because EDN considers them equal. Maps and sets keep their order, and metadata is dropped. All
+ * collections are unmodifiable.
  */
 public final class EdnParser {
     private static final String NAME = "[\\p{L}0-9.*+!_?$%&=<>'#:-]+";
@@ -27,29 +27,29 @@ public final class EdnParser {
     private static final int DEPTH_MAX = 256;
     private static final int WORD_MAX = 4096;
 
-    /** So much of a text is told in a message. */
+    /** The maximum number of input characters to quote in a message. */
     private static final int EXCERPT = 80;
 
-    /** Lists so short are worth a look among the recent ones. */
+    /** Lists up to this length are deduplicated. */
     private static final int SHORT = 4;
 
     private final TextSource text;
-    private final Recent recent = new Recent();
+    private final ValueCache recent = new ValueCache();
 
-    /** Number of forms that are open here. Invariant: depth ≤ DEPTH_MAX. */
+    /** The current nesting depth. Invariant: depth ≤ DEPTH_MAX. */
     private int depth;
 
-    /** A parser of what {@code text} holds from here on. */
+    /** Creates a parser that starts at the current position of {@code text}. */
     public EdnParser(TextSource text) {
         this.text = text;
     }
 
-    /** A parser of {@code text}; {@code source} names it in errors. */
+    /** Creates a parser for a string. {@code source} is its name in error messages. */
     public EdnParser(String source, String text) {
         this(TextSource.of(source, text));
     }
 
-    /** The one value that {@code text} holds. */
+    /** Parses a string that contains exactly one value. */
     public static @Nullable Object parseOne(String source, String text) {
         EdnParser parser = new EdnParser(source, text);
         Object value = parser.next();
@@ -57,14 +57,14 @@ public final class EdnParser {
         return value;
     }
 
-    /** Consumes the bracket that opens a vector or a list if it comes next, and returns it; 0 if none does. */
+    /** Consumes and returns the opening bracket of a vector or list. Returns 0 if something else comes next. */
     public char enterSequence() {
         skipBlank();
         int c = text.peek();
         return c == '[' || c == '(' ? text.take() : 0;
     }
 
-    /** Consumes the bracket that opens a map if it comes next. */
+    /** Consumes the opening brace of a map, and returns whether there was one. */
     public boolean enterMap() {
         skipBlank();
         if (text.peek() != '{') {
@@ -74,14 +74,17 @@ public final class EdnParser {
         return true;
     }
 
-    /** True if a form follows here: neither the end of the text nor a closing bracket. */
+    /** Returns whether a form follows, as opposed to a closing bracket or the end of the input. */
     public boolean hasNext() {
         skipBlank();
         int c = text.peek();
         return c != TextSource.END && c != ')' && c != ']' && c != '}';
     }
 
-    /** Consumes the bracket that closes {@code open}, which is at {@code opened}, once {@link #hasNext} says no. */
+    /**
+     * Consumes the bracket that closes {@code open}, which is at position {@code opened}. Call it after
+     * {@link #hasNext} returns false.
+     */
     public void leave(char open, long opened) {
         int c = text.peek();
         if (c == TextSource.END) {
@@ -94,7 +97,7 @@ public final class EdnParser {
         text.skip();
     }
 
-    /** Refuses whatever is left. */
+    /** Throws unless the input has ended. */
     public void expectEnd() {
         skipBlank();
         int c = text.peek();
@@ -103,18 +106,18 @@ public final class EdnParser {
         }
     }
 
-    /** Where the next form starts, for {@link #error}. */
+    /** Returns the position of the next form, for {@link #error}. */
     public long position() {
         skipBlank();
         return text.position();
     }
 
-    /** An error that points at {@code position}. */
+    /** Returns an error that points at {@code position}. */
     public EdnException error(long position, String cause) {
         return text.error(position, cause);
     }
 
-    /** The next form. */
+    /** Parses the next form. */
     public @Nullable Object next() {
         if (++depth > DEPTH_MAX) {
             throw error(text.position(), "nested deeper than " + DEPTH_MAX);
@@ -159,7 +162,7 @@ public final class EdnParser {
         }
     }
 
-    /** The elements up to the bracket that closes {@code open}. */
+    /** Parses the elements up to the bracket that closes {@code open}. */
     private Object[] rest(char open, long opened) {
         List<@Nullable Object> elements = new ArrayList<>();
         while (hasNext()) {
@@ -188,7 +191,10 @@ public final class EdnParser {
         return Collections.unmodifiableMap(map);
     }
 
-    /** What begins with {@code #}: a set, a number that is none, a map with a namespace, metadata or a tag. */
+    /**
+     * Parses a form that begins with {@code #}: a set, an infinity or NaN, a namespaced map, metadata or a tagged
+     * value.
+     */
     private @Nullable Object dispatch(long start) {
         text.skip();
         switch (text.peek()) {
@@ -207,7 +213,7 @@ public final class EdnParser {
                     return namespaced(tag.substring(1), start);
                 }
                 if (!SYMBOL.matcher(tag).matches()) {
-                    throw error(start, "'#" + printable(tag) + "' is no tag");
+                    throw error(start, "'#" + printable(tag) + "' is not a valid tag");
                 }
                 return new Tagged(tag, next());
             }
@@ -217,7 +223,7 @@ public final class EdnParser {
     private Set<@Nullable Object> set(@Nullable Object[] elements, long start) {
         Set<@Nullable Object> set = new LinkedHashSet<>(Arrays.asList(elements));
         if (set.size() != elements.length) {
-            throw error(start, "a set with an element twice");
+            throw error(start, "a set with a duplicate element");
         }
         return Collections.unmodifiableSet(set);
     }
@@ -228,11 +234,11 @@ public final class EdnParser {
             case "#Inf" -> Double.POSITIVE_INFINITY;
             case "#-Inf" -> Double.NEGATIVE_INFINITY;
             case "#NaN" -> Double.NaN;
-            default -> throw error(start, "'#" + printable(name) + "' is none of ##Inf, ##-Inf, ##NaN");
+            default -> throw error(start, "'#" + printable(name) + "' is not one of ##Inf, ##-Inf, ##NaN");
         };
     }
 
-    /** A map whose keys get a namespace unless they have one; {@code _} stands for none. */
+    /** Parses a namespaced map. Keys without a namespace get the map's, and the namespace {@code _} means none. */
     private Map<@Nullable Object, @Nullable Object> namespaced(String namespace, long start) {
         if (!KEYWORD.matcher(namespace).matches() || text.peek() != '{') {
             throw error(start, "'#:" + printable(namespace) + "' is not followed by a map");
@@ -277,10 +283,10 @@ public final class EdnParser {
                 return escapedString(start, out);
             }
         }
-        throw error(start, "a string that never ends");
+        throw error(start, "unterminated string");
     }
 
-    /** The rest of a string, from behind its first backslash. */
+    /** Parses the rest of a string, after its first backslash. */
     private String escapedString(long start, StringBuilder out) {
         out.append(escape(start));
         for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
@@ -290,13 +296,13 @@ public final class EdnParser {
             }
             out.append(c == '\\' ? escape(start) : (char) c);
         }
-        throw error(start, "a string that never ends");
+        throw error(start, "unterminated string");
     }
 
     private char escape(long start) {
         long here = text.position() - 1;
         if (text.peek() == TextSource.END) {
-            throw error(start, "a string that never ends");
+            throw error(start, "unterminated string");
         }
         char c = text.take();
         return switch (c) {
@@ -313,13 +319,13 @@ public final class EdnParser {
                 }
                 yield unicode(here, hex.toString());
             }
-            default -> throw error(here, "'\\" + printable(c) + "' is no escape of EDN");
+            default -> throw error(here, "'\\" + printable(c) + "' is not a valid EDN escape");
         };
     }
 
     private char unicode(long start, String hex) {
         if (!HEX.matcher(hex).matches()) {
-            throw error(start, "\\u wants four hexadecimal digits");
+            throw error(start, "\\u requires four hexadecimal digits");
         }
         return (char) Integer.parseInt(hex, 16);
     }
@@ -343,14 +349,14 @@ public final class EdnParser {
             case "backspace" -> '\b';
             default -> {
                 if (!name.startsWith("u")) {
-                    throw error(start, "'\\" + printable(name) + "' is no character of EDN");
+                    throw error(start, "'\\" + printable(name) + "' is not a valid EDN character");
                 }
                 yield unicode(start, name.substring(1));
             }
         };
     }
 
-    /** A number, a keyword, a symbol, or one of the three names of EDN. */
+    /** Parses a number, keyword, symbol, nil, true or false. */
     private @Nullable Object atom(long start) {
         text.mark();
         skipWord(start);
@@ -375,7 +381,7 @@ public final class EdnParser {
 
     private Keyword keyword(String name, long start) {
         if (!KEYWORD.matcher(name).matches()) {
-            throw error(start, "':" + printable(name) + "' is no value of EDN");
+            throw error(start, "':" + printable(name) + "' is not a valid EDN value");
         }
         return new Keyword(name);
     }
@@ -388,10 +394,10 @@ public final class EdnParser {
         if (SYMBOL.matcher(word).matches()) {
             return new Symbol(word);
         }
-        throw error(start, "'" + printable(word) + "' is no value of EDN");
+        throw error(start, "'" + printable(word) + "' is not a valid EDN value");
     }
 
-    /** The characters up to the next blank, bracket, quote or comment. */
+    /** Reads up to the next whitespace, bracket, quote or comment. */
     private String word(long start) {
         text.mark();
         skipWord(start);
@@ -428,7 +434,7 @@ public final class EdnParser {
         return printable(String.valueOf(c));
     }
 
-    /** {@code text} for a message of one line: short, and without control characters. */
+    /** Shortens text and escapes its control characters, for a one-line message. */
     static String printable(String text) {
         String start = text.length() <= EXCERPT ? text : text.substring(0, EXCERPT) + "…";
         StringBuilder out = new StringBuilder();

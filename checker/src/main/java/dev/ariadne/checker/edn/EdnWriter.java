@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Prints values as EDN on one line. What {@link EdnParser} returns prints to text that reads back equal. */
+/** Prints values as EDN on one line. Any value from {@link EdnParser} survives a round trip. */
 public final class EdnWriter {
     private final StringBuilder out;
 
@@ -16,7 +16,7 @@ public final class EdnWriter {
         this.out = out;
     }
 
-    /** The text of {@code value}; IllegalArgumentException where EDN has no form for it. */
+    /** Returns a value as EDN. Throws IllegalArgumentException if EDN cannot represent the value. */
     public static String print(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         print(value, out);
@@ -32,7 +32,7 @@ public final class EdnWriter {
         }
     }
 
-    /** Appends the text of {@code value}; IllegalArgumentException where EDN has no form for it. */
+    /** Appends a value as EDN. Throws IllegalArgumentException if EDN cannot represent the value. */
     public static void print(@Nullable Object value, StringBuilder out) {
         new EdnWriter(out).value(value);
     }
@@ -63,11 +63,11 @@ public final class EdnWriter {
             out.append(value);
         } else {
             throw new IllegalArgumentException(
-                    "EDN has no form for " + value + " of " + value.getClass().getName());
+                    "EDN cannot represent " + value + " of " + value.getClass().getName());
         }
     }
 
-    /** True for what prints as its own toString. */
+    /** Returns whether the value's {@code toString} is valid EDN. */
     private static boolean isPlain(Object value) {
         return value instanceof Long
                 || value instanceof Integer
@@ -107,7 +107,7 @@ public final class EdnWriter {
         out.append('}');
     }
 
-    /** Appends a string in quotes, as both EDN and JSON have it. */
+    /** Appends a quoted string that is valid in both EDN and JSON. */
     static void quote(String string, StringBuilder out) {
         out.append('"');
         for (int i = 0; i < string.length(); i++) {

@@ -9,22 +9,22 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the bytes of a file hold its text, which the first of them tell: UTF-8, or UTF-16 with or without a byte order mark, and
- * either may be compressed with gzip.
+ * The encoding of a file, detected from its first bytes: UTF-8, or UTF-16 with or without a byte order mark. Either may
+ * be compressed with gzip.
  *
- * @param in the bytes from the first on, unpacked
+ * @param in the decompressed stream, positioned at the first byte
  */
 record Encoding(InputStream in, Charset charset) {
     private static final int BEGINNING = 512;
     private static final int BUFFER = 1 << 16;
 
-    /** How deep gzip may be in gzip. */
+    /** The maximum number of nested gzip layers. */
     private static final int LAYERS_MAX = 3;
 
-    /** Where an archive of tar says that it is one. */
+    /** The offset of the magic string in a tar archive. */
     private static final int TAR_AT = 257;
 
-    /** What is there to be read; {@code name} names it in errors. */
+    /** Detects the encoding of a stream. {@code name} is its name in error messages. */
     static Encoding of(String name, InputStream in) throws IOException {
         InputStream layer = in;
         for (int layers = 0; layers <= LAYERS_MAX; layers++) {
@@ -43,10 +43,10 @@ record Encoding(InputStream in, Charset charset) {
         throw new EdnException(name + ": compressed more than " + LAYERS_MAX + " times");
     }
 
-    /** What to do with a file that is no text, as far as its beginning tells; null if it may be one. */
+    /** Returns an error message if the first bytes show an unsupported binary format, and null otherwise. */
     private static @Nullable String refusal(byte[] bytes) {
         if (startsWith(bytes, 0, 'J', 'E', 'P', 'S', 'E', 'N')) {
-            return "this is Jepsen's binary store; give history.edn, which stands beside it";
+            return "this is Jepsen's binary store; give history.edn from the same directory instead";
         }
         String packed = startsWith(bytes, 0, 'P', 'K', 3, 4)
                 ? "zip"
@@ -57,14 +57,17 @@ record Encoding(InputStream in, Charset charset) {
                                 : startsWith(bytes, 0, 0xfd, '7', 'z', 'X', 'Z') ? "xz" : null;
         if (packed != null) {
             return "compressed with " + packed
-                    + "; unpack it first, or pack the history with gzip, which is read as it is";
+                    + "; unpack it first, or compress the history with gzip, which is supported";
         }
         return startsWith(bytes, TAR_AT, 'u', 's', 't', 'a', 'r')
-                ? "an archive of tar; unpack it first, and give the history in it"
+                ? "this is a tar archive; unpack it first, and pass the history file"
                 : null;
     }
 
-    /** Without a byte order mark, what is zero tells: a history begins with a character of ASCII. */
+    /**
+     * Without a byte order mark, the position of a zero byte reveals UTF-16, because a history begins with an ASCII
+     * character.
+     */
     private static Charset charset(byte[] bytes) {
         if (startsWith(bytes, 0, 0xff, 0xfe) || (bytes.length > 1 && bytes[0] != 0 && bytes[1] == 0)) {
             return StandardCharsets.UTF_16LE;

@@ -9,30 +9,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON values one after another, from a text of any length, as the values that {@link EdnParser} makes of their like:
- * {@code null}, {@code Boolean}, {@code Long} or {@code BigInteger}, {@code Double}, {@code String}, {@code List} and, with
- * {@code String} keys, {@code Map}. What JSON lacks is an object with the one member {@value #EDN}, whose string is EDN. Errors
- * are {@link EdnException}.
+ * A streaming parser for JSON. It produces the same types as {@link EdnParser}: null, {@code Boolean}, {@code Long} or
+ * {@code BigInteger}, {@code Double}, {@code String}, {@code List}, and {@code Map} with string keys. A value that JSON
+ * cannot represent is written as an object whose only member, {@value #EDN}, holds EDN text. Malformed input causes an
+ * {@link EdnException}.
  */
 public final class JsonParser {
-    /** Name of the member that holds a value as EDN. */
+    /** The name of the member that holds a value as EDN text. */
     static final String EDN = "#edn";
 
     private static final int DEPTH_MAX = 256;
     private static final int WORD_MAX = 4096;
 
     private final TextSource text;
-    private final Recent recent = new Recent();
+    private final ValueCache recent = new ValueCache();
 
-    /** Number of values that are open here. Invariant: depth ≤ DEPTH_MAX. */
+    /** The current nesting depth. Invariant: depth ≤ DEPTH_MAX. */
     private int depth;
 
-    /** A parser of what {@code text} holds from here on. */
+    /** Creates a parser that starts at the current position of {@code text}. */
     public JsonParser(TextSource text) {
         this.text = text;
     }
 
-    /** Consumes {@code bracket} or comma if it comes next. */
+    /** Consumes the given bracket or separator, and returns whether it came next. */
     public boolean enter(char bracket) {
         skipBlank();
         if (text.peek() != bracket) {
@@ -42,24 +42,24 @@ public final class JsonParser {
         return true;
     }
 
-    /** True unless the text has ended. */
+    /** Returns whether any input is left. */
     public boolean hasNext() {
         skipBlank();
         return text.peek() != TextSource.END;
     }
 
-    /** Where the next value starts, for {@link #error}. */
+    /** Returns the position of the next value, for {@link #error}. */
     public long position() {
         skipBlank();
         return text.position();
     }
 
-    /** An error that points at {@code position}. */
+    /** Returns an error that points at {@code position}. */
     public EdnException error(long position, String cause) {
         return text.error(position, cause);
     }
 
-    /** An error that says what comes next instead of {@code expected}. */
+    /** Returns an error that names the character found instead of {@code expected}. */
     public EdnException unexpected(String expected) {
         long here = position();
         int c = text.peek();
@@ -67,7 +67,7 @@ public final class JsonParser {
         return error(here, "expected " + expected + ", found " + found);
     }
 
-    /** The next value. */
+    /** Parses the next value. */
     public @Nullable Object next() {
         if (++depth > DEPTH_MAX) {
             throw error(text.position(), "nested deeper than " + DEPTH_MAX);
@@ -89,7 +89,7 @@ public final class JsonParser {
         }
     }
 
-    /** The name of the next member, with the colon behind it. */
+    /** Parses a member's name and the colon after it. */
     public String name() {
         if (position() >= 0 && text.peek() != '"') {
             throw unexpected("a name");
@@ -137,7 +137,7 @@ public final class JsonParser {
         return Collections.unmodifiableList(Arrays.asList(elements.toArray()));
     }
 
-    /** Consumes a comma, which means that another follows, or {@code close}. */
+    /** Consumes a comma and returns true, or consumes {@code close} and returns false. */
     public boolean goesOn(char close) {
         if (enter(',')) {
             return true;
@@ -164,10 +164,10 @@ public final class JsonParser {
             }
             text.skip();
         }
-        throw error(start, "a string that never ends");
+        throw error(start, "unterminated string");
     }
 
-    /** The rest of a string, from behind its first backslash. */
+    /** Parses the rest of a string, after its first backslash. */
     private String escapedString(long start, StringBuilder out) {
         out.append(escape());
         for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
@@ -180,14 +180,14 @@ public final class JsonParser {
             }
             out.append(c == '\\' ? escape() : (char) c);
         }
-        throw error(start, "a string that never ends");
+        throw error(start, "unterminated string");
     }
 
     private char escape() {
         long here = text.position() - 1;
         int c = text.peek();
         if (c == TextSource.END) {
-            throw error(here, "a string that never ends");
+            throw error(here, "unterminated string");
         }
         text.take();
         return switch (c) {
@@ -199,7 +199,8 @@ public final class JsonParser {
             case '"', '\\', '/' -> (char) c;
             case 'u' -> unicode(here);
             default ->
-                throw error(here, "'\\" + EdnParser.printable(String.valueOf((char) c)) + "' is no escape of JSON");
+                throw error(
+                        here, "'\\" + EdnParser.printable(String.valueOf((char) c)) + "' is not a valid JSON escape");
         };
     }
 
@@ -209,7 +210,7 @@ public final class JsonParser {
             int c = text.peek();
             int digit = c < 0x80 && c >= 0 ? Character.digit(c, 16) : -1;
             if (digit < 0) {
-                throw error(start, "\\u wants four hexadecimal digits");
+                throw error(start, "\\u requires four hexadecimal digits");
             }
             text.skip();
             unit = 16 * unit + digit;
@@ -246,7 +247,7 @@ public final class JsonParser {
             default -> {
                 Object number = Numbers.json(word);
                 if (number == null) {
-                    throw error(start, "'" + EdnParser.printable(word) + "' is no value of JSON");
+                    throw error(start, "'" + EdnParser.printable(word) + "' is not a valid JSON value");
                 }
                 return number;
             }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Prints values as JSON on one line. Whatever {@link EdnWriter} can print, {@link JsonParser} reads back equal from here. */
+/**
+ * Prints values as JSON on one line. Any value that {@link EdnWriter} can print survives a round trip through
+ * {@link JsonParser}.
+ */
 public final class JsonWriter {
     private final StringBuilder out;
 
@@ -14,14 +17,14 @@ public final class JsonWriter {
         this.out = out;
     }
 
-    /** The text of {@code value}; IllegalArgumentException where EDN has no form for it. */
+    /** Returns a value as JSON. Throws IllegalArgumentException if EDN cannot represent the value. */
     public static String print(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         print(value, out);
         return out.toString();
     }
 
-    /** Appends the text of {@code value}; IllegalArgumentException where EDN has no form for it. */
+    /** Appends a value as JSON. Throws IllegalArgumentException if EDN cannot represent the value. */
     public static void print(@Nullable Object value, StringBuilder out) {
         new JsonWriter(out).value(value);
     }
@@ -42,7 +45,7 @@ public final class JsonWriter {
         }
     }
 
-    /** True for what prints as its own toString. */
+    /** Returns whether the value's {@code toString} is valid JSON. */
     private static boolean isPlain(Object value) {
         return value instanceof Long
                 || value instanceof Integer

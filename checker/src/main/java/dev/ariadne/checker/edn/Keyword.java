@@ -1,6 +1,6 @@
 package dev.ariadne.checker.edn;
 
-/** An EDN keyword; {@code name} is what follows the colon. */
+/** An EDN keyword. {@code name} does not include the colon. */
 public record Keyword(String name) {
     @Override
     public String toString() {

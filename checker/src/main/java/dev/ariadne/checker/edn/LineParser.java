@@ -2,23 +2,23 @@ package dev.ariadne.checker.edn;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads EDN forms that stand on lines, among other text. */
+/** Reads EDN forms from lines that also contain other text. */
 public final class LineParser {
     private final TextSource text;
     private final EdnParser forms;
 
-    /** A parser of what {@code text} holds from here on. */
+    /** Creates a parser that starts at the current position of {@code text}. */
     public LineParser(TextSource text) {
         this.text = text;
         this.forms = new EdnParser(text);
     }
 
-    /** True unless the text has ended. */
+    /** Returns whether any input is left. */
     public boolean hasLine() {
         return text.peek() != TextSource.END;
     }
 
-    /** True if something follows on this line. */
+    /** Skips blanks, and returns whether the current line has more text. */
     public boolean hasNext() {
         int c = text.peek();
         while (c == ' ' || c == '\t' || c == '\r') {
@@ -28,7 +28,7 @@ public final class LineParser {
         return c != '\n' && c != TextSource.END;
     }
 
-    /** The rest of this line as far as so many characters, which stay where they are. */
+    /** Returns up to {@code max} characters of the current line without consuming them. */
     public String rest(int max) {
         StringBuilder rest = new StringBuilder();
         for (int c = text.ahead(0);
@@ -39,12 +39,15 @@ public final class LineParser {
         return rest.toString();
     }
 
-    /** The next form, which may go on over the end of the line. */
+    /** Parses the next form, which may span several lines. */
     public @Nullable Object next() {
         return forms.next();
     }
 
-    /** Goes behind {@code word} if it is on the rest of this line, else to the end of the line. Returns whether it is. */
+    /**
+     * Advances past {@code word} and returns true if it is on the current line. Otherwise advances to the end of the
+     * line.
+     */
     public boolean find(String word) {
         int found = 0;
         for (int c = text.peek(); c != '\n' && c != TextSource.END; c = text.peek()) {
@@ -57,7 +60,7 @@ public final class LineParser {
         return false;
     }
 
-    /** Goes over {@code c} if it comes next. */
+    /** Consumes {@code c}, and returns whether it came next. */
     public boolean skip(char c) {
         boolean next = text.peek() == c;
         if (next) {
@@ -66,7 +69,7 @@ public final class LineParser {
         return next;
     }
 
-    /** Goes to the next line. */
+    /** Advances to the next line. */
     public void skipLine() {
         int c = text.peek();
         while (c != '\n' && c != TextSource.END) {
@@ -76,12 +79,12 @@ public final class LineParser {
         skip('\n');
     }
 
-    /** Where the next character stands, for {@link #error}. */
+    /** Returns the position of the next character, for {@link #error}. */
     public long position() {
         return text.position();
     }
 
-    /** An error that points at {@code position}. */
+    /** Returns an error that points at {@code position}. */
     public EdnException error(long position, String cause) {
         return text.error(position, cause);
     }

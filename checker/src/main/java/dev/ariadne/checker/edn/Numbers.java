@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Words as numbers. */
+/** Parses EDN and JSON numbers. */
 final class Numbers {
     private static final Pattern INTEGER = Pattern.compile("([+-]?(?:0|[1-9][0-9]*))N?");
     private static final Pattern HEXADECIMAL = Pattern.compile("([+-]?)0[xX]([0-9a-fA-F]+)N?");
@@ -15,12 +15,12 @@ final class Numbers {
             Pattern.compile("([+-]?(?:0|[1-9][0-9]*)(?:\\.[0-9]*)?(?:[eE][+-]?[0-9]+)?)(M?)");
     private static final Pattern JSON = Pattern.compile("-?(?:0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
-    /** So many digits fit into a long. */
+    /** Any number with this many digits fits into a long. */
     private static final int SHORT_DIGITS = 18;
 
     private Numbers() {}
 
-    /** True if the marked word is an integer that surely fits into a long. */
+    /** Returns whether the marked word is an integer that certainly fits into a long. */
     static boolean isShortInteger(TextSource text) {
         int length = text.marked();
         int first = length > 1 && text.marked(0) == '-' ? 1 : 0;
@@ -35,7 +35,7 @@ final class Numbers {
         return true;
     }
 
-    /** The marked word, which is a short integer. */
+    /** Parses the marked word, which must satisfy {@link #isShortInteger}. */
     static long shortInteger(TextSource text) {
         boolean negative = text.marked(0) == '-';
         long value = 0;
@@ -45,7 +45,7 @@ final class Numbers {
         return negative ? -value : value;
     }
 
-    /** The number that {@code word} is in EDN, or null. Octal digits, {@code 007}, are refused, as EDN does. */
+    /** Parses an EDN number, or returns null. EDN does not allow octal numbers such as {@code 007}. */
     static @Nullable Object edn(String word) {
         Matcher integer = INTEGER.matcher(word);
         if (integer.matches()) {
@@ -63,7 +63,7 @@ final class Numbers {
         return ratio.matches() ? ratio(new BigInteger(ratio.group(1)), new BigInteger(ratio.group(2))) : null;
     }
 
-    /** The number that {@code word} is in JSON, or null. */
+    /** Parses a JSON number, or returns null. */
     static @Nullable Object json(String word) {
         Matcher number = JSON.matcher(word);
         if (!number.matches()) {
@@ -77,7 +77,7 @@ final class Numbers {
         return value.bitLength() < Long.SIZE ? (Object) value.longValue() : value;
     }
 
-    /** Null where the exponent is too long for a decimal. */
+    /** Returns null if the exponent is too large for a {@code BigDecimal}. */
     private static @Nullable BigDecimal decimal(String digits) {
         try {
             return new BigDecimal(digits);

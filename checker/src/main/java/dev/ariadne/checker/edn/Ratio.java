@@ -4,13 +4,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.math.BigInteger;
 
-/** A fraction in lowest terms, as Clojure writes it; {@code denominator} is greater than 1. */
+/** A Clojure ratio: a fraction in lowest terms whose denominator is greater than 1. */
 public record Ratio(BigInteger numerator, BigInteger denominator) {
     public Ratio {
         checkArgument(
                 denominator.compareTo(BigInteger.ONE) > 0
                         && numerator.gcd(denominator).equals(BigInteger.ONE),
-                "%s/%s is no fraction in lowest terms",
+                "%s/%s is not a fraction in lowest terms",
                 numerator,
                 denominator);
     }

@@ -13,12 +13,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The characters of a text, a buffer at a time, each with its line and column. A byte order mark at the beginning is left out.
+ * A buffered stream of characters that tracks line and column. A leading byte order mark is skipped.
  *
- * <p>What is read since {@link #mark} stays together in the buffer, so that a word is one piece of it.
+ * <p>Characters read since {@link #mark} stay in the buffer, so that a word is always contiguous.
  */
 public final class TextSource {
-    /** What {@link #peek} says after the last character. */
+    /** The value of {@link #peek} at the end of the input. */
     static final int END = -1;
 
     private static final int BUFFER = 1 << 16;
@@ -37,20 +37,20 @@ public final class TextSource {
 
     private char[] buffer;
 
-    /** Offset in the buffer of the next character. Invariant: 0 ≤ at ≤ limit ≤ buffer.length. */
+    /** The buffer offset of the next character. Invariant: 0 ≤ at ≤ limit ≤ buffer.length. */
     private int at;
 
     private int limit;
 
-    /** Offset in the buffer of what has to stay there, or -1. Invariant: mark ≤ at. */
+    /** The buffer offset of the first character to keep, or -1. Invariant: mark ≤ at. */
     private int mark = -1;
 
-    /** Offset in the text of the first character of the buffer. */
+    /** The input offset of the buffer's first character. */
     private long base;
 
     private int line = 1;
 
-    /** Offset in the text of the first character of this line. */
+    /** The input offset of the current line's first character. */
     private long lineStart;
 
     private TextSource(String name, @Nullable InputStream in, Charset charset, char[] buffer, int limit) {
@@ -67,17 +67,17 @@ public final class TextSource {
         }
     }
 
-    /** A text that is there as a whole; {@code name} names it in errors. */
+    /** Creates a source for a string. {@code name} is its name in error messages. */
     public static TextSource of(String name, String text) {
         char[] chars = text.toCharArray();
         return new TextSource(name, null, StandardCharsets.UTF_8, chars, chars.length);
     }
 
     /**
-     * A text that is read as it is asked for, in UTF-8 or UTF-16, perhaps compressed with gzip. If reading fails, whoever asks gets
-     * an {@link UncheckedIOException}.
+     * Creates a source that reads a stream on demand. The stream may be UTF-8 or UTF-16, and may be gzipped. Any later
+     * read error is thrown as an {@link UncheckedIOException}.
      *
-     * @throws UncheckedIOException if not even the first character can be read
+     * @throws UncheckedIOException if the first character cannot be read
      */
     public static TextSource of(String name, InputStream in) {
         try {
@@ -88,15 +88,15 @@ public final class TextSource {
         }
     }
 
-    /** The text from the next character on, as far as it lies near. */
+    /** Returns up to one buffer of upcoming text without consuming it. */
     public String beginning() {
         while (limit - at < AHEAD_MAX && fill()) {
-            // reads on
+            // The condition does the reading.
         }
         return new String(buffer, at, Math.min(limit - at, AHEAD_MAX));
     }
 
-    /** True if the text begins with a JSON object that has a member, alone or as the first of an array. Reads ahead as it must. */
+    /** Returns whether the text begins with a non-empty JSON object, or with an array that starts with one. */
     public boolean startsLikeJson() {
         int i = afterBlanks(0);
         if (ahead(i) == '[') {
@@ -113,7 +113,10 @@ public final class TextSource {
         return i;
     }
 
-    /** The character so many after the next one, or {@link #END} if there is none near. */
+    /**
+     * Returns the character {@code offset} places after the next one, or {@link #END} beyond the input or the lookahead
+     * limit.
+     */
     int ahead(int offset) {
         while (at + offset >= limit) {
             if (offset >= AHEAD_MAX || !fill()) {
@@ -123,17 +126,17 @@ public final class TextSource {
         return buffer[at + offset];
     }
 
-    /** The next character, or {@link #END}. */
+    /** Returns the next character, or {@link #END}. */
     int peek() {
         return at < limit || fill() ? buffer[at] : END;
     }
 
-    /** The one after the next, or {@link #END}. */
+    /** Returns the character after the next one, or {@link #END}. */
     int peekSecond() {
         return at + 1 < limit || (peek() != END && fill()) ? buffer[at + 1] : END;
     }
 
-    /** Takes the next character, which there is. */
+    /** Consumes the next character, which must exist. */
     char take() {
         char c = buffer[at++];
         if (c == '\n') {
@@ -143,32 +146,34 @@ public final class TextSource {
         return c;
     }
 
-    /** Takes the next character, which is no end of a line. */
+    /** Consumes the next character, which must not be a line feed. */
     void skip() {
         at++;
     }
 
-    /** Keeps what follows until {@link #release}. */
+    /** Keeps the following characters in the buffer until {@link #release}. */
     void mark() {
         mark = at;
     }
 
-    /** How many characters were taken since {@link #mark}. */
+    /** Returns the number of characters consumed since {@link #mark}. */
     int marked() {
         return at - mark;
     }
 
-    /** The character so many after the mark. */
+    /** Returns the character at an offset from the mark. */
     char marked(int index) {
         return buffer[mark + index];
     }
 
-    /** What was taken since the mark, without so many characters at its beginning and end, from among those read before. */
-    String word(Recent recent, int first, int last) {
+    /**
+     * Returns the deduplicated text since the mark, without {@code first} leading and {@code last} trailing characters.
+     */
+    String word(ValueCache recent, int first, int last) {
         return recent.string(buffer, mark + first, at - last);
     }
 
-    /** What was taken since the mark. */
+    /** Returns the text since the mark. */
     String word() {
         return new String(buffer, mark, at - mark);
     }
@@ -177,7 +182,7 @@ public final class TextSource {
         mark = -1;
     }
 
-    /** The line and column of the next character, for {@link #error}. */
+    /** Returns the packed line and column of the next character, for {@link #error}. */
     long position() {
         return position(line, base + at - lineStart + 1);
     }
@@ -186,12 +191,12 @@ public final class TextSource {
         return (long) line << Integer.SIZE | Math.min(column, Integer.MAX_VALUE);
     }
 
-    /** An error that points at {@code position}. */
+    /** Returns an error that points at {@code position}. */
     EdnException error(long position, String cause) {
         return new EdnException(name + ":" + (position >> Integer.SIZE) + ":" + (int) position + ": " + cause);
     }
 
-    /** Adds characters to the buffer, at least one; false if there are none. */
+    /** Adds at least one character to the buffer. Returns false at the end of the input. */
     private boolean fill() {
         if (bytesEnded && !bytes.hasRemaining()) {
             return false;

@@ -1,10 +1,13 @@
 /**
- * EDN, the notation of Jepsen's histories, and JSON, its poorer relative: text to plain Java values and back. Written from the
- * published formats. Where Clojure's reader takes more than EDN's, so does ours, since Jepsen writes what Clojure prints: ratios,
- * hexadecimal integers, {@code ##Inf}, {@code ##NaN}, maps with a namespace, metadata (which is left out). One liberty in reading
- * (an integer marked {@code N} that fits is a {@code Long}), and none in writing.
+ * Parsers and writers for EDN, the notation of Jepsen's histories, and for JSON. Both are written from the published
+ * specifications and map to plain Java values.
  *
- * <p>A text may be hostile: depth, words and values have bounds, and every refusal is one line with the place and the cause.
+ * <p>Jepsen writes whatever Clojure prints, so the EDN parser also accepts Clojure's extensions: ratios, hexadecimal
+ * integers, {@code ##Inf}, {@code ##NaN}, namespaced maps, and metadata, which it drops. Its only deviation is that an
+ * integer with the suffix {@code N} becomes a {@code Long} if it fits.
+ *
+ * <p>Input is untrusted. Nesting depth and the lengths of words and values are limited, and every error is one line
+ * with the position and the cause.
  */
 @NullMarked
 package dev.ariadne.checker.edn;

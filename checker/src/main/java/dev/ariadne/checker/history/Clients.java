@@ -9,18 +9,23 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of a file: integers are their own numbers, and names get negative ones, which nobody else has. */
+/**
+ * Assigns process numbers to the clients in a file. A non-negative integer is its own number, and a name gets an unused
+ * negative number.
+ */
 final class Clients {
     private static final Pattern SHORT_INTEGER = Pattern.compile("0|[1-9][0-9]{0,17}");
     private static final String NEMESIS = "nemesis";
 
-    /** By what the file calls them: names, and integers below zero. */
+    /** The numbers of clients that the file identifies by a name or a negative integer. */
     private final Map<Object, Long> numbers = new LinkedHashMap<>();
 
     private final Set<Long> taken = new HashSet<>();
     private long next = -1;
 
-    /** What a file calls a client, an integer written as text being one all the same; null for what is no client. */
+    /**
+     * Returns the client for a process field, or null for nil and the nemesis. A string of digits counts as an integer.
+     */
     static @Nullable Object client(@Nullable Object process) {
         if (process instanceof String text && SHORT_INTEGER.matcher(text).matches()) {
             return Long.valueOf(text);
@@ -28,7 +33,7 @@ final class Clients {
         return process == null || NEMESIS.equals(RawEvent.name(process)) ? null : process;
     }
 
-    /** True for what may be the name of a client, and may be that of somebody else. */
+    /** Returns whether the value is a name. A name may belong to a client or to another process, such as a logger. */
     static boolean isName(Object client) {
         return client instanceof String || client instanceof Keyword || client instanceof Symbol;
     }

@@ -8,12 +8,12 @@ import dev.ariadne.checker.edn.TextSource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Events as EDN maps, in a vector, in a list, or one after another; some may have a tag in front. */
+/** Reads events from EDN maps, which may be tagged. The maps are in a vector, in a list, or at the top level. */
 final class EdnEvents implements EventSource {
     private final EdnParser parser;
     private final long start;
 
-    /** The bracket around all events, 0 if there is none. */
+    /** The opening bracket around all events, or 0 if there is none. */
     private final char bracket;
 
     EdnEvents(TextSource text) {

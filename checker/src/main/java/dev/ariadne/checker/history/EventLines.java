@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a history in their order, a line each. */
+/** Writes the events of a history in order, one per line. */
 final class EventLines {
-    /** How an event looks. */
+    /** Formats one event. */
     interface Format {
-        /** Appends event number {@code index}, which is of that type, value and time, without the end of the line. */
+        /** Appends the event with number {@code index}, without a line terminator. */
         void append(
                 StringBuilder line, int index, Operation operation, String type, @Nullable Object value, Moment moment);
     }
@@ -19,7 +19,7 @@ final class EventLines {
     private final Appendable out;
     private final StringBuilder line = new StringBuilder();
 
-    /** Number of the next event. */
+    /** The number of the next event. */
     private int index;
 
     private EventLines(Format format, Appendable out) {
@@ -32,7 +32,7 @@ final class EventLines {
         try {
             write(history, format, out);
         } catch (IOException e) {
-            throw new UncheckedIOException("a string took no more", e);
+            throw new UncheckedIOException("appending to a StringBuilder failed", e);
         }
         return out.toString();
     }

@@ -2,14 +2,14 @@ package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.EdnException;
 
-/** The events of a file, in its order. */
+/** Reads the events of a file in order. */
 interface EventSource {
-    /** Reads the next event into {@code event}; false if there is none and the file ends as it should. */
+    /** Reads the next event into {@code event}. Returns false at the end of a well-formed file. */
     boolean read(RawEvent event);
 
-    /** An error that points at {@code position}. */
+    /** Returns an error that points at {@code position}. */
     EdnException error(long position, String cause);
 
-    /** The name of a field as it stands in the file. */
+    /** Returns a field's name as the file spells it. */
     String field(String name);
 }

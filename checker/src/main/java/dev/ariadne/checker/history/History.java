@@ -12,15 +12,15 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Operations in order of invocation. Immutable. */
+/** An immutable list of operations in order of invocation. */
 public final class History {
     /** Invariant: invocation events strictly increase. */
     private final List<Operation> operations;
 
-    /** Whether there are operations, all of one key. */
+    /** Whether the history is not empty and all operations have the same key. */
     private final boolean oneKey;
 
-    /** A history of these operations, which are in order of invocation. */
+    /** Creates a history from operations that are in order of invocation. */
     public History(List<Operation> operations) {
         this.operations = List.copyOf(operations);
         int last = -1;
@@ -39,7 +39,7 @@ public final class History {
         return operations;
     }
 
-    /** The operations of each key, keys in order of first use; null is the key of those that name none. */
+    /** Groups the operations by key, in order of first use. Operations without a key are under null. */
     public Map<@Nullable Object, List<Operation>> byKey() {
         if (oneKey) {
             return Collections.singletonMap(operations.get(0).key(), operations);
@@ -52,8 +52,8 @@ public final class History {
     }
 
     /**
-     * This history with a new number for every client that goes on after an unknown end, as Jepsen has it: to its tools a process
-     * whose operation never ended never does anything again.
+     * Returns this history with a new process number for every client that continues after an indeterminate operation.
+     * Jepsen's tools require this, because they assume that such a process never runs again.
      */
     public History withClientsRenumbered() {
         long next = operations.stream().mapToLong(Operation::process).max().orElse(0) + 1;

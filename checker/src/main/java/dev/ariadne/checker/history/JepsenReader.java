@@ -17,30 +17,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history of events as Jepsen has them: a client's {@code invoke} and, later, its {@code ok}, {@code fail} or {@code
- * info}. The text is read piece by piece and may be of any length.
+ * Reads a history in Jepsen's format, in which a client's {@code invoke} event is followed by its {@code ok},
+ * {@code fail} or {@code info} event. The input is streamed and may have any length.
  *
- * <p><b>EDN</b>: maps with {@code :process}, {@code :type}, {@code :f}, {@code :value}, perhaps {@code :time} and {@code
- * :index}; all in one vector or list, or one after another; plain or as tagged records. The object an operation is about is the
- * first of its value, {@code [key value]}, or stands apart as {@code :key}, as porcupine writes it.
+ * <p><b>EDN</b> events are maps or tagged records with {@code :process}, {@code :type}, {@code :f}, {@code :value}, and
+ * optionally {@code :time} and {@code :index}. They are in one vector or list, or at the top level. An operation's key
+ * is either part of its value, {@code [key value]}, or in {@code :key}, as porcupine writes it.
  *
- * <p><b>JSON</b> lines, or an array: objects with the same members. Names are strings; {@code key} is null or absent if there is
- * but one object:
+ * <p><b>JSON</b> events are objects with the same members, one per line or in an array. Names are strings, and
+ * {@code key} is null or absent if there is only one object:
  *
  * <pre>{@code
  * {"process":0,"type":"invoke","f":"write","value":7,"time":1200,"index":0,"key":"x"}
  * {"process":0,"type":"ok","f":"write","value":7,"time":3400,"index":1,"key":"x"}
  * }</pre>
  *
- * <p>Events of a process that is a keyword, a symbol, nil or {@code "nemesis"} count as events but are no operations. An
- * argument that only the completion knows, of a dequeue for one, is taken from there. Anything malformed is refused with an
- * {@link EdnException} that points at it.
+ * <p>Events of the nemesis or of process nil are numbered but are not operations. Neither is an {@code info} event of a
+ * named process without an open operation. If only the completion has the argument, as for a dequeue, the argument is
+ * taken from there. Malformed input causes an {@link EdnException} with the line and column.
  */
 public final class JepsenReader {
-    /** An operation without an end yet; {@code paired} if its key stood in the value. */
+    /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
     private record Open(int id, boolean paired) {}
 
-    /** What an event may be. */
+    /** The valid event types. */
     static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
 
     private EventSource source;
@@ -50,12 +50,12 @@ public final class JepsenReader {
     private final RawEvent event = new RawEvent();
     private final Clients clients = new Clients();
     private final Map<Long, Open> open = new LinkedHashMap<>();
-    private final Clock clock = new Clock();
+    private final TimestampCheck clock = new TimestampCheck();
 
     private long lastIndex = -1;
     private boolean anyInvoked;
 
-    /** Whether some operation tells only at its end which key it is about. */
+    /** Whether some operation reveals its key only in its completion. */
     private boolean late;
 
     private JepsenReader(TextSource text, boolean keyed, boolean byTime) {
@@ -72,7 +72,7 @@ public final class JepsenReader {
         return lines == null ? new EdnEvents(text) : lines;
     }
 
-    /** The same of a file, or of a directory of Jepsen's store. */
+    /** Like {@link #record(String, InputStream, boolean, boolean)}, for a file or a directory of Jepsen's store. */
     public static Recording record(Path file, boolean keyed, boolean byTime) throws IOException {
         Path history = StoreDirectory.history(file);
         try (InputStream in = Files.newInputStream(history)) {
@@ -81,8 +81,11 @@ public final class JepsenReader {
     }
 
     /**
-     * The history in {@code in} with what is to be said of how it was read; {@code source} names it in errors, and {@code byTime} puts
-     * its events in order of their times.
+     * Reads a history, and returns it with remarks on how it was interpreted.
+     *
+     * @param source the input's name in error messages
+     * @param keyed whether values are pairs {@code [key value]} in events without a separate key
+     * @param byTime whether to sort the events by time
      */
     public static Recording record(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
         try {
@@ -92,17 +95,21 @@ public final class JepsenReader {
         }
     }
 
-    /** The history in a file, or in a directory of Jepsen's store; {@code keyed} if values are pairs {@code [key value]} where no key stands apart. */
+    /**
+     * Reads the history in a file or in a directory of Jepsen's store.
+     *
+     * @param keyed whether values are pairs {@code [key value]} in events without a separate key
+     */
     public static History read(Path file, boolean keyed) throws IOException {
         return record(file, keyed, false).history();
     }
 
-    /** The history in {@code in}; {@code source} names it in errors. */
+    /** Reads a history from a stream. {@code source} is its name in error messages. */
     public static History read(String source, InputStream in, boolean keyed) throws IOException {
         return record(source, in, keyed, false).history();
     }
 
-    /** The history in {@code text}; {@code source} names it in errors. */
+    /** Parses a history. {@code source} is its name in error messages. */
     public static History parse(String source, String text, boolean keyed) {
         return new JepsenReader(TextSource.of(source, text), keyed, false)
                 .recording()
@@ -112,8 +119,8 @@ public final class JepsenReader {
     private Recording recording() {
         event.keepOthers();
         boolean more = source.read(event);
-        if (more && WholeOperations.isOne(event)) {
-            source = WholeOperations.of(source, event.detached());
+        if (more && OperationRecords.isOne(event)) {
+            source = OperationRecords.of(source, event.detached());
             more = source.read(event);
         } else if (more && byTime) {
             source = SortedEvents.of(source, event.detached());
@@ -139,13 +146,13 @@ public final class JepsenReader {
             return;
         }
         if (!(client instanceof Long) && !Clients.isName(client)) {
-            throw error(source.field("process") + " is an integer or a name, not " + EdnWriter.excerpt(client));
+            throw error(source.field("process") + " must be an integer or a name, not " + EdnWriter.excerpt(client));
         }
         long process = clients.number(client);
         String type = String.valueOf(RawEvent.name(event.type));
         boolean tells = type.equals("info") || (event.type == null && !(client instanceof String));
         if (tells && Clients.isName(client) && !open.containsKey(process)) {
-            recorder.skipEvent(); // it says what went on, and asks for nothing
+            recorder.skipEvent(); // an informational event, not an operation
             return;
         }
         long nanos = clock.read(event);
@@ -178,7 +185,7 @@ public final class JepsenReader {
                 && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.size() == 3);
     }
 
-    /** Refuses a file whose order contradicts its own indices: the order of events is what the verdict rests on. */
+    /** Rejects a file whose event order contradicts its indices, because the verdict depends on that order. */
     private void checkIndex() {
         if (event.index instanceof Long index && index >= 0) {
             if (index <= lastIndex) {
@@ -189,9 +196,9 @@ public final class JepsenReader {
         }
     }
 
-    /** The way out where events seem to be in disorder. */
+    /** Returns the remedy for events that appear to be out of order. */
     private static String inOrder() {
-        return "; if the file is out of order, --by-time orders events by time";
+        return "; if the file is out of order, use --by-time to sort events by time";
     }
 
     private void invoke(long process, Object client, long nanos) {
@@ -238,7 +245,7 @@ public final class JepsenReader {
         return paired ? pair().get(1) : event.value;
     }
 
-    /** The argument as the end of an operation without an answer tells it; it may tell none. */
+    /** Returns the argument given in a {@code fail} or {@code info} completion, or null if it has none. */
     private @Nullable Object lateInput(Operation operation, boolean paired) {
         if (!paired) {
             checkKey(operation, event.hasKey() ? event.key : operation.key());
@@ -262,7 +269,7 @@ public final class JepsenReader {
         if (untagged(event.value) instanceof List<?> pair && pair.size() == 2) {
             return pair;
         }
-        throw error(source.field("value") + " is a pair [key value], not " + EdnWriter.excerpt(event.value));
+        throw error(source.field("value") + " must be a pair [key value], not " + EdnWriter.excerpt(event.value));
     }
 
     private static @Nullable Object untagged(@Nullable Object value) {

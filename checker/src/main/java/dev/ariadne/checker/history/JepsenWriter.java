@@ -8,21 +8,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history as Jepsen does, one EDN map per event and line; {@link JepsenReader} reads it back, and so do Jepsen, Knossos
- * and Elle (which want a client that lost an answer to go on under a new number: {@link History#withClientsRenumbered}). Events are
- * numbered anew, without gaps. Operations that name a key have values {@code [key value]}.
+ * Writes a history in Jepsen's format, with one EDN map per event and line. Events are renumbered without gaps, and
+ * operations with a key have values {@code [key value]}.
+ *
+ * <p>{@link JepsenReader}, Jepsen, Knossos and Elle can read the result. For the last three, call
+ * {@link History#withClientsRenumbered} first.
  */
 public final class JepsenWriter {
     private static final Pattern KEYWORD = Pattern.compile("[a-zA-Z][a-zA-Z0-9.*+!_?<>=-]*");
 
     private JepsenWriter() {}
 
-    /** The text of {@code history}. */
+    /** Returns the history as text. */
     public static String print(History history) {
         return EventLines.print(history, JepsenWriter::append);
     }
 
-    /** Writes the text of {@code history} to {@code out}, an event at a time. */
+    /** Writes the history to {@code out}, one event at a time. */
     public static void write(History history, Appendable out) throws IOException {
         EventLines.write(history, JepsenWriter::append, out);
     }

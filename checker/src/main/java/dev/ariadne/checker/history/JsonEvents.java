@@ -4,7 +4,7 @@ import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;
 
-/** Events as JSON objects, one after another or in an array. */
+/** Reads events from JSON objects, which are in an array or at the top level. */
 final class JsonEvents implements EventSource {
     private final JsonParser parser;
     private final boolean array;

@@ -5,18 +5,18 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history as JSON lines, one object per event, as {@link JepsenReader} describes and reads them. Events are numbered
- * anew, without gaps.
+ * Writes a history as JSON lines, in the format that {@link JepsenReader} describes. Events are renumbered without
+ * gaps.
  */
 public final class JsonLinesWriter {
     private JsonLinesWriter() {}
 
-    /** The text of {@code history}. */
+    /** Returns the history as text. */
     public static String print(History history) {
         return EventLines.print(history, JsonLinesWriter::append);
     }
 
-    /** Writes the text of {@code history} to {@code out}, an event at a time. */
+    /** Writes the history to {@code out}, one event at a time. */
     public static void write(History history, Appendable out) throws IOException {
         EventLines.write(history, JsonLinesWriter::append, out);
     }

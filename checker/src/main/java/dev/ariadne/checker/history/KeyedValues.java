@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Values that are pairs {@code [key value]}, as Jepsen's independent keys are written, in a history that was read as if they were
- * plain.
- */
+/** Detects and splits values that are pairs {@code [key value]}, Jepsen's notation for independent keys. */
 public final class KeyedValues {
     private KeyedValues() {}
 
@@ -41,7 +38,8 @@ public final class KeyedValues {
                 Object key = pair.get(0);
                 keyedCas |= key != null && pair(key) == null && !key.equals(initial);
             } else {
-                boolean steps = pair.get(1) instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof List<?>;
+                boolean steps =
+                        pair.get(1) instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof List<?>;
                 keyedRead |= pair.get(1) == null || (steps && !(pair.get(0) instanceof List<?>));
             }
         }
@@ -72,8 +70,8 @@ public final class KeyedValues {
     }
 
     /**
-     * {@code history} with keys and values apart. An operation that was never told its key took no effect that anybody could see, and
-     * is left out.
+     * Returns the history with each pair split into a key and a value. An operation whose key was never recorded had no
+     * observable effect and is dropped.
      */
     public static History apart(History history) {
         List<Operation> apart = new ArrayList<>(history.operations().size());

@@ -8,13 +8,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as Jepsen prints them for people, a line each: process, type, function, value, and perhaps an error, parted by tabs. So
- * they stand in its {@code history.txt}, and, behind the name of {@code jepsen.util}, in its log among other lines.
+ * Reads events in Jepsen's text format. Each line has a process, a type, a function, a value and optionally an error,
+ * separated by tabs. The format is used in {@code history.txt}, and in Jepsen's log after the logger name
+ * {@code jepsen.util}.
  */
 final class LineEvents implements EventSource {
     private static final String LOGGER = "jepsen.util";
 
-    /** So much of a line shows whether it is an event. */
+    /** The number of characters needed to recognise a line as an event. */
     private static final int LOOK = 200;
 
     private static final String TYPE = ":(?:invoke|ok|fail|info)\\b";
@@ -23,10 +24,10 @@ final class LineEvents implements EventSource {
 
     private final LineParser parser;
 
-    /** Whether other lines stand in between. */
+    /** Whether the input is a log, which also contains other lines. */
     private final boolean log;
 
-    /** Whether the event before this one had an error, which may go on over several lines. */
+    /** Whether the previous event had an error message, which may continue over several lines. */
     private boolean erred;
 
     private LineEvents(TextSource text, boolean log) {
@@ -34,7 +35,7 @@ final class LineEvents implements EventSource {
         this.log = log;
     }
 
-    /** The events of {@code text} if it looks like that. */
+    /** Returns a reader for {@code text}, or null if the text has a different format. */
     static @Nullable EventSource of(TextSource text) {
         String beginning = text.beginning();
         if (EVENT.matcher(beginning).lookingAt()) {
@@ -65,7 +66,7 @@ final class LineEvents implements EventSource {
         return marked && parser.hasNext() && readLine(event);
     }
 
-    /** False if this is no event but goes on with the error of the line before, or is another message of the log. */
+    /** Returns false if the line continues the previous event's error message, or is an unrelated log message. */
     private boolean readLine(RawEvent event) {
         event.clear(parser.position());
         String line = parser.rest(LOOK);
@@ -73,7 +74,9 @@ final class LineEvents implements EventSource {
             if (log || erred) {
                 return false;
             }
-            throw error(event.position, "a line is process, type, function and value, not " + EdnWriter.excerpt(line));
+            throw error(
+                    event.position,
+                    "a line must have a process, type, function and value, not " + EdnWriter.excerpt(line));
         }
         event.set("process", parser.next());
         event.set("type", parser.next());

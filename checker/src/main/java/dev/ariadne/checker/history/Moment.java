@@ -3,10 +3,10 @@ package dev.ariadne.checker.history;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * When something happened.
+ * The position and time of an event.
  *
- * @param event position among all events of the recording, the first being 0; this alone orders them
- * @param nanos what the recorder's clock said, for people to read, or {@link #NO_TIME}
+ * @param event the index among all recorded events, from 0; only this index determines the order
+ * @param nanos the recorder's clock reading, for display, or {@link #NO_TIME}
  */
 public record Moment(int event, long nanos) {
     public static final long NO_TIME = Long.MIN_VALUE;

@@ -3,7 +3,9 @@ package dev.ariadne.checker.history;
 import dev.ariadne.checker.edn.EdnWriter;
 import org.jspecify.annotations.Nullable;
 
-/** An operation of a client that has a name. Few histories name their clients, and only these pay for it. */
+/**
+ * An operation of a named client. This is a subclass so that the many histories without names need no memory for them.
+ */
 final class NamedOperation extends Operation {
     private final Object name;
 

@@ -6,13 +6,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of one client. Inputs, outputs and keys are immutable and are compared with {@code equals}; integers read from
- * EDN are {@code Long}.
+ * One operation of one client. Inputs, outputs and keys must be immutable and are compared with {@code equals}.
+ * Integers read from EDN are {@code Long}.
  *
- * <p>Not a record, so that a million of them need one object each and not three.
+ * <p>This class is not a record, so that an operation needs one object instead of three.
  */
 public sealed class Operation permits NamedOperation {
-    /** {@link #completedEvent} of an operation that never ended. */
+    /** The {@link #completedEvent} of an operation that never completed. */
     private static final int NEVER = -1;
 
     private final long process;
@@ -27,16 +27,16 @@ public sealed class Operation permits NamedOperation {
     private final long completedNanos;
 
     /**
-     * An operation.
+     * Creates an operation.
      *
-     * @param process the client; it has one operation at a time
-     * @param key the object the operation is about, or null if the history knows only one
-     * @param function what is asked for, such as "read"
+     * @param process the client's number; a process has one operation in flight at a time
+     * @param key the object that the operation accesses, or null if the history has only one
+     * @param function the name of the operation, such as "read"
      * @param input the argument, or null
-     * @param outcome how it ended
-     * @param output the answer, or null; only {@code OK} has one
-     * @param invoked when the client asked
-     * @param completed when the client learned the outcome; absent if it never did, which only {@code UNKNOWN} may be
+     * @param outcome whether the operation succeeded, failed or is indeterminate
+     * @param output the response, which must be null unless the outcome is {@code OK}
+     * @param invoked when the client sent the request
+     * @param completed when the client learned the outcome; may be null only if the outcome is {@code UNKNOWN}
      */
     public Operation(
             long process,
@@ -48,12 +48,17 @@ public sealed class Operation permits NamedOperation {
             Moment invoked,
             @Nullable Moment completed) {
         checkArgument(
-                completed != null || outcome == Outcome.UNKNOWN, "an operation that ended %s without an end", outcome);
+                completed != null || outcome == Outcome.UNKNOWN,
+                "an operation with outcome %s must have a completion",
+                outcome);
         checkArgument(
-                output == null || outcome == Outcome.OK, "an operation that ended %s with output %s", outcome, output);
+                output == null || outcome == Outcome.OK,
+                "an operation with outcome %s must not have the output %s",
+                outcome,
+                output);
         checkArgument(
                 completed == null || invoked.event() < completed.event(),
-                "an operation from event %s to event %s",
+                "the invocation %s must precede the completion %s",
                 invoked,
                 completed);
         this.process = process;
@@ -68,12 +73,12 @@ public sealed class Operation permits NamedOperation {
         this.completedNanos = completed == null ? Moment.NO_TIME : completed.nanos();
     }
 
-    /** The client, as a number that no other has. */
+    /** Returns the unique number of the process that ran the operation. */
     public long process() {
         return process;
     }
 
-    /** What the client is called: its number, unless the file gave it a name. */
+    /** Returns the client's name or number, formatted for messages. */
     public String client() {
         return String.valueOf(process);
     }
@@ -111,37 +116,42 @@ public sealed class Operation permits NamedOperation {
         return completedEvent == NEVER ? null : new Moment(completedEvent, completedNanos);
     }
 
-    /** True if the client saw an answer; otherwise a model judges the effect alone. */
+    /** Returns whether the client received a response. If it did not, a model considers only the operation's effect. */
     public boolean ok() {
         return outcome == Outcome.OK;
     }
 
-    /** The input or, if there is none, the output: some clients tell only at the end what they asked for. */
+    /**
+     * Returns the input, or the output if there is no input. Some clients record the argument only in the completion.
+     */
     public @Nullable Object argument() {
         return input == null ? output : input;
     }
 
-    /** The event before which the operation must have taken effect, if at all; an unknown one stays open to the end. */
+    /**
+     * Returns the event before which the operation must have taken effect, or {@code Integer.MAX_VALUE} unless it
+     * succeeded.
+     */
     public int deadline() {
         return ok() ? completedEvent : Integer.MAX_VALUE;
     }
 
-    /** This operation as one that ended so, at the same time if it has one. */
+    /** Returns a copy with a different outcome and output, and the same completion time. */
     public Operation ended(Outcome end, @Nullable Object answer) {
         return like(key, input, end, answer, completed());
     }
 
-    /** This operation with another argument. */
+    /** Returns a copy with a different input. */
     public Operation asking(@Nullable Object argument) {
         return like(key, argument, outcome, output, completed());
     }
 
-    /** This operation as one on an object of that name. */
+    /** Returns a copy with a different key, input and output. */
     Operation about(@Nullable Object object, @Nullable Object argument, @Nullable Object answer) {
         return like(object, argument, outcome, answer, completed());
     }
 
-    /** An operation of the same client that was invoked as this one was. */
+    /** Returns an operation with the same client, function and invocation time. */
     Operation like(
             @Nullable Object object,
             @Nullable Object argument,
@@ -159,12 +169,12 @@ public sealed class Operation permits NamedOperation {
         return this instanceof NamedOperation ? call.named(clientId()) : call;
     }
 
-    /** This operation as one of another client. */
+    /** Returns a copy with a different process number and no client name. */
     Operation by(long client) {
         return new Operation(client, key, function, input, outcome, output, invoked(), completed());
     }
 
-    /** This operation as one of a client of that name. */
+    /** Returns a copy with a client name. */
     Operation named(Object name) {
         return new NamedOperation(name, this);
     }
@@ -184,7 +194,7 @@ public sealed class Operation permits NamedOperation {
                 && Objects.equals(output, that.output);
     }
 
-    /** By place alone: the operations of a history differ in it, and inputs may be long. */
+    /** Hashes only the event numbers, because they are unique within a history and inputs may be large. */
     @Override
     public int hashCode() {
         return 31 * invokedEvent + completedEvent;

@@ -1,11 +1,11 @@
 package dev.ariadne.checker.history;
 
-/** What a client knows about the end of its operation. */
+/** The outcome of an operation, as far as its client knows. */
 public enum Outcome {
-    /** It took effect, exactly once, between its invocation and its completion, and its output is what it saw. */
+    /** The operation took effect exactly once, between its invocation and its completion, and returned its output. */
     OK,
-    /** It certainly took no effect, and never will. */
+    /** The operation has had no effect and never will. */
     FAIL,
-    /** Nobody knows: it takes effect at any time after its invocation, once, or never. */
+    /** The operation is indeterminate: it takes effect once, at any time after its invocation, or never. */
     UNKNOWN
 }

@@ -6,30 +6,30 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history of {@code put}, {@code append} and {@code get} on strings as the logs of porcupine's key-value tests have it,
- * an event per line, such as
+ * Writes a history of {@code put}, {@code append} and {@code get} on strings in the log format of porcupine's key-value
+ * tests:
  *
  * <pre>{@code {:process 3, :type :invoke, :f :append, :key "7", :value "x 3 0 y"}}</pre>
  *
- * <p>{@link JepsenReader} reads it back. Those logs are read without a parser, so there are neither lost answers nor failures in
- * them, nor strings that need an escape.
+ * <p>{@link JepsenReader} can read the result. Porcupine reads these logs without a real parser, so they cannot contain
+ * indeterminate operations, failed operations, or strings that need escaping.
  */
 public final class PorcupineWriter {
     private PorcupineWriter() {}
 
     /**
-     * The text of {@code history}.
+     * Returns the history as text.
      *
-     * @throws IllegalArgumentException if such a log has no form for it
+     * @throws IllegalArgumentException if the format cannot represent the history
      */
     public static String print(History history) {
         return EventLines.print(history, PorcupineWriter::append);
     }
 
     /**
-     * Writes the text of {@code history} to {@code out}, an event at a time.
+     * Writes the history to {@code out}, one event at a time.
      *
-     * @throws IllegalArgumentException if such a log has no form for it
+     * @throws IllegalArgumentException if the format cannot represent the history
      */
     public static void write(History history, Appendable out) throws IOException {
         EventLines.write(history, PorcupineWriter::append, out);
@@ -43,7 +43,7 @@ public final class PorcupineWriter {
                 || operation.function().equals("append");
         checkArgument(
                 known && operation.ok(),
-                "porcupine's log has answered put, append and get alone, not event %s, :%s %s",
+                "porcupine's log supports only successful put, append and get, not event %s, :%s %s",
                 operation.invoked().event(),
                 operation.function(),
                 operation.outcome());
@@ -67,7 +67,7 @@ public final class PorcupineWriter {
                 && string.chars().noneMatch(c -> c == '"' || c == '\\' || Character.isISOControl(c));
         checkArgument(
                 plain,
-                "porcupine's log has strings without quotes, backslashes and ends of lines alone, not event %s",
+                "porcupine's log supports only strings without quotes, backslashes or line breaks; see event %s",
                 operation.invoked().event());
         line.append('"').append(value).append('"');
     }

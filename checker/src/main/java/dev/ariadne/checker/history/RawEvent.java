@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One event as it stands in a file, still unjudged. One object serves for all events, one after another. */
+/** An event as read from a file, before validation. One instance is reused for all events. */
 final class RawEvent {
-    /** Where it begins. */
+    /** The event's position in the file. */
     long position;
 
     @Nullable
@@ -32,27 +32,27 @@ final class RawEvent {
     @Nullable
     Object index;
 
-    /** All that it has, by {@link WholeOperations#normal} names, if these are kept. */
+    /** All fields by their {@link OperationRecords#normal} names. Filled only after {@link #keepOthers}. */
     Map<String, Object> others = Map.of();
 
     private boolean keepsOthers;
 
-    /** A bit for each field that was set. */
+    /** One bit for each field that has been set. */
     private int set;
 
-    /** Keeps also the fields that an event has no use for, from now on. */
+    /** Starts collecting all fields, including unknown ones, in {@link #others}. */
     void keepOthers() {
         others = new LinkedHashMap<>();
         keepsOthers = true;
     }
 
-    /** What {@link #keepOthers} begins ends. */
+    /** Stops collecting fields in {@link #others}. */
     void forgetOthers() {
         others = Map.of();
         keepsOthers = false;
     }
 
-    /** A copy that stays when this one goes on to the next event. */
+    /** Returns a copy that stays valid when this instance is reused. */
     RawEvent detached() {
         RawEvent copy = new RawEvent();
         copy.copyOf(this);
@@ -60,7 +60,7 @@ final class RawEvent {
         return copy;
     }
 
-    /** Becomes like {@code other}, which is an event. */
+    /** Copies the standard fields of {@code other}. */
     void copyOf(RawEvent other) {
         position = other.position;
         process = other.process;
@@ -85,10 +85,10 @@ final class RawEvent {
         set = 0;
     }
 
-    /** Sets a field; what else an event has does not matter here. False if it was set before. */
+    /** Sets a field, ignoring unknown ones. Returns false if the field was already set. */
     boolean set(@Nullable Object field, @Nullable Object content) {
         if (keepsOthers && content != null) {
-            others.put(WholeOperations.normal(field), content);
+            others.put(OperationRecords.normal(field), content);
         }
         int bit;
         switch (String.valueOf(name(field))) {
@@ -135,7 +135,7 @@ final class RawEvent {
         return (set & 1 << 3) != 0;
     }
 
-    /** The text of a keyword, a symbol or a string; null for what is none. */
+    /** Returns the text of a keyword, symbol or string, or null for any other value. */
     static @Nullable String name(@Nullable Object value) {
         if (value instanceof Keyword keyword) {
             return keyword.name();

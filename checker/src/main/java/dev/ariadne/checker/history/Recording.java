@@ -3,9 +3,9 @@ package dev.ariadne.checker.history;
 import java.util.List;
 
 /**
- * A history that was read, with what its reader should know of how.
+ * A history that was read from a file.
  *
- * @param remarks sentences for people, none if there is nothing to say
+ * @param remarks messages for the user about how the file was interpreted; may be empty
  */
 public record Recording(History history, List<String> remarks) {
     public Recording {

@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events in order of their times. Of events at the same time those of one process alternate, and operations of different
- * processes overlap as far as they can: what the clock did not tell apart must not be taken for an order.
+ * Sorts events by time. Among events with the same time, the invocations and completions of one process alternate, and
+ * operations of different processes overlap as much as possible. Equal timestamps must not imply an order.
  */
 final class SortedEvents implements EventSource {
     private final EventSource source;
@@ -25,7 +25,7 @@ final class SortedEvents implements EventSource {
         this.events = events.iterator();
     }
 
-    /** The events of {@code source}, {@code first} being the one that it gave last. */
+    /** Sorts the events of {@code source}, from which {@code first} has already been read. */
     static EventSource of(EventSource source, RawEvent first) {
         List<RawEvent> events = new ArrayList<>();
         RawEvent event = first;
@@ -33,8 +33,7 @@ final class SortedEvents implements EventSource {
             if (event.time == null && Clients.client(event.process) == null) {
                 event.time = events.isEmpty() ? null : events.get(events.size() - 1).time;
             } else if (Times.of(event.time) == null) {
-                throw source.error(
-                        event.position, "no " + source.field("time") + " by which this event could be put in order");
+                throw source.error(event.position, "cannot sort by time: this event has no " + source.field("time"));
             }
             events.add(event);
             event = new RawEvent();
@@ -42,7 +41,7 @@ final class SortedEvents implements EventSource {
         return of(source, events);
     }
 
-    /** {@code events}, which {@code source} gave. */
+    /** Sorts events that were read from {@code source}. */
     static EventSource of(EventSource source, List<RawEvent> events) {
         events.sort(Comparator.comparingLong(SortedEvents::time));
         return new SortedEvents(source, new Ties().resolve(events));
@@ -59,7 +58,7 @@ final class SortedEvents implements EventSource {
             return false;
         }
         event.copyOf(events.next());
-        event.index = null; // which told the order in the file
+        event.index = null; // the index reflects the file's order
         return true;
     }
 
@@ -73,9 +72,9 @@ final class SortedEvents implements EventSource {
         return source.field(name);
     }
 
-    /** Puts events of the same time in order. */
+    /** Orders events that have the same time. */
     private static final class Ties {
-        /** What a process does at the time that is looked at. */
+        /** The events of one process at the current time. */
         private static final class Turn {
             final Deque<RawEvent> invocations = new ArrayDeque<>();
             final Deque<RawEvent> completions = new ArrayDeque<>();

@@ -5,17 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where the history is in a directory that Jepsen made for a test, or in its store of many tests. */
+/** Finds the history file in a Jepsen test directory, or in a Jepsen store of many tests. */
 final class StoreDirectory {
     private static final List<String> HISTORIES =
             List.of("history.edn", "history.edn.gz", "history.jsonl", "history.json", "history.txt");
 
-    /** Links to the test that ran last. */
+    /** The directory itself, and Jepsen's links to the most recent test. */
     private static final List<String> TESTS = List.of(".", "latest", "current");
 
     private StoreDirectory() {}
 
-    /** The history that {@code file} stands for: itself, unless it is a directory. */
+    /** Returns the history file in a directory, or {@code file} itself if it is not a directory. */
     static Path history(Path file) throws IOException {
         if (!Files.isDirectory(file)) {
             return file;
@@ -28,6 +28,6 @@ final class StoreDirectory {
                 }
             }
         }
-        throw new IOException("a directory without history.edn; give the file that holds the history");
+        throw new IOException("the directory has no history.edn; pass the file that contains the history");
     }
 }

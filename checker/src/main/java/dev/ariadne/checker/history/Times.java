@@ -7,16 +7,16 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/** Times as recorders write them: integers of any unit, seconds or milliseconds with a fraction, or a date with a time of day. */
+/** Parses timestamps: integers in any unit, fractional seconds or milliseconds, or a date and time. */
 final class Times {
     private static final double NANOS = 1e9;
 
-    /** Seconds since 1970 are less, and milliseconds more. */
+    /** A time since 1970 is below this value in seconds, and above it in milliseconds. */
     private static final double SECONDS_MAX = 9e9;
 
     private Times() {}
 
-    /** The time as a number that orders it among others of the same file; null if it is none. */
+    /** Returns a number that orders the timestamp within its file, or null if the value is not a timestamp. */
     static @Nullable Long of(@Nullable Object time) {
         if (time instanceof Long number) {
             return number;

@@ -1,9 +1,10 @@
 /**
- * What clients did to a system and what they saw: operations, each an interval of real time, recorded live or read from a file.
+ * Histories of client operations, recorded live with {@link dev.ariadne.checker.history.Recorder} or read from a file.
  *
- * <p>Real time is the order of the recorded events, never of their timestamps, which clocks of several machines may have
- * written. An operation names the object it is about, if there are several ({@link dev.ariadne.checker.history.Operation#key}),
- * so that a history divides into one per object: Herlihy and Wing's locality (1990, §3.1), which Jepsen calls independent keys.
+ * <p>Each operation is an interval of real time. Real time means the order of the recorded events, never their
+ * timestamps, which may come from different clocks. If a history covers several objects, each operation has a
+ * {@link dev.ariadne.checker.history.Operation#key key}, and the history splits into one history per key. This is the
+ * locality property of Herlihy and Wing (1990, §3.1), which Jepsen calls independent keys.
  */
 @NullMarked
 package dev.ariadne.checker.history;

@@ -12,41 +12,49 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The one door to the searches in Clojure. The first call takes about a second, while Clojure starts. */
+/**
+ * The Java entry point to the searches written in Clojure. The first call takes about a second, while Clojure starts.
+ */
 public final class Knossos {
     private static final String FACADE = "dev.ariadne.checker.knossos.facade";
 
     private Knossos() {}
 
-    /** Just-in-time linearization: once through the history with the set of all configurations (Lowe 2016). */
+    /**
+     * Returns just-in-time linearization, which makes one pass over the history with the set of all configurations
+     * (Lowe 2016).
+     */
     public static Engine linear() {
         return new ClojureEngine(facade("linear"));
     }
 
-    /** Depth-first search with a memory of configurations (Wing and Gong 1993; Lowe 2016). */
+    /** Returns the depth-first search that memoizes configurations (Wing and Gong 1993; Lowe 2016). */
     public static Engine wgl() {
         return new ClojureEngine(facade("wgl"));
     }
 
-    /** Both at once, one of them on a thread of its own; the verdict is that of the one that needs fewer steps. */
+    /**
+     * Returns an engine that runs both searches on two threads, and takes the verdict of the one that needs fewer
+     * steps.
+     */
     public static Engine competition() {
         return new ClojureEngine(facade("competition"));
     }
 
     /**
-     * What Knossos tells about the operations of one object, in order of invocation, as EDN that {@code EdnWriter} prints:
-     * {@code :valid?}, {@code :analyzer}, {@code :op}, {@code :previous-ok}, {@code :last-op}, {@code :configs}, {@code
-     * :final-paths} and {@code :cause}, as the documentation of the namespace {@code dev.ariadne.checker.knossos.analysis} has
-     * them. Immutable.
-     * Configurations and final paths are worked out when somebody looks.
+     * Returns Knossos' analysis of one object's operations, as an immutable map that {@code EdnWriter} can print. Its
+     * keys are {@code :valid?}, {@code :analyzer}, {@code :op}, {@code :previous-ok}, {@code :last-op},
+     * {@code :configs}, {@code :final-paths} and {@code :cause}; see the namespace
+     * {@code dev.ariadne.checker.knossos.analysis}. Configurations and final paths are computed lazily.
      *
-     * @param model a name that Knossos knows: noop, register, cas-register, multi-register, mutex, set, fifo-queue or
+     * @param model the name of a Knossos model: noop, register, cas-register, multi-register, mutex, set, fifo-queue or
      *     unordered-queue
-     * @param initial the first state as an EDN value, null for the model's own
-     * @param steps after how many steps of the model to give up with {@code :unknown}
-     * @throws IllegalArgumentException if there is no such model, or it has no operation like one of these
+     * @param initial the initial state as an EDN value, or null for the model's default
+     * @param operations the operations in order of invocation
+     * @param steps the number of model steps after which the result is {@code :unknown}
+     * @throws IllegalArgumentException if the model does not exist or does not support one of the operations
      */
-    @SuppressWarnings("unchecked") // that is what the function makes
+    @SuppressWarnings("unchecked") // the Clojure function returns this type
     public static Map<Keyword, @Nullable Object> analysis(
             String model, @Nullable Object initial, List<Operation> operations, long steps) {
         return (Map<Keyword, @Nullable Object>) facade("analysis").invoke(model, initial, operations, steps);

@@ -1,12 +1,17 @@
 /**
- * The Knossos port: the searches, models and results of Jepsen's linearizability checker in Clojure, for histories and models of
- * this checker and for those of a Clojure REPL. Its sources are under {@code src/main/clojure}, written from the papers (Wing
- * and Gong 1993; Lowe 2016) and Knossos' documentation.
+ * The searches, models and results of Knossos, Jepsen's linearizability checker, implemented in Clojure. They work with
+ * this checker's histories and models, and from a Clojure REPL. The sources are under {@code src/main/clojure}, and
+ * were written from the papers (Wing and Gong 1993; Lowe 2016) and Knossos' documentation.
  *
- * <p>Ours differs where its users suffer. The verdict comes before its explanation, which is lazy and bounded. States are found as
- * the search reaches them and never enumerated ahead, so that a model may have any number of them. Nothing polls: a search looks
- * at its bound before each step, so that it stops at once. The competition is run in steps, not in seconds, and its result is the
- * same on every machine. A crashed dequeue that named no value takes what is first, and is no reason to call a history invalid.
+ * <p>The differences from Knossos are:
+ *
+ * <ul>
+ *   <li>The verdict is available before its explanation, which is lazy and bounded.
+ *   <li>States are discovered during the search, not enumerated in advance, so a model may have any number of them.
+ *   <li>A search checks its limit before each step instead of polling, so it stops immediately.
+ *   <li>The competition counts steps, not seconds, so its result is the same on every computer.
+ *   <li>A crashed dequeue without a value takes the first element, and does not make a history invalid.
+ * </ul>
  */
 @NullMarked
 package dev.ariadne.checker.knossos;

@@ -7,11 +7,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that was in use before anybody recorded it, so that its first state may be any. It is the object with one of a few first
- * states, which the operations suggest; who judges them chooses.
+ * The model of an object whose initial state is unknown, because it was in use before recording began. The checker
+ * tries a few candidate states that it derives from the operations.
  *
- * @param empty the object as it is when it is new
- * @param candidates those first states: if there is an order from whatever state, there is one from one of these
+ * @param empty the model of a new, empty object
+ * @param candidates returns one model per candidate state; if the operations are linearizable from any state, they are
+ *     linearizable from one of these
  */
 public record AnyFirst<S>(Model<S> empty, Function<List<Operation>, List<Model<S>>> candidates) implements Model<S> {
     @Override
@@ -19,7 +20,7 @@ public record AnyFirst<S>(Model<S> empty, Function<List<Operation>, List<Model<S
         return empty.partitions(history).stream()
                 .map(partition -> {
                     if (partition.model() != empty) {
-                        throw new IllegalArgumentException("--initial unknown has no answer for ranges over keys");
+                        throw new IllegalArgumentException("--initial unknown does not support range reads");
                     }
                     return new Partition(partition.key(), this, partition.operations());
                 })

@@ -6,8 +6,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a store of strings that grow: {@code put s}, {@code append s}; {@code get}, which answers the string, or nil for the
- * empty one.
+ * One key of a store of strings, with {@code put s}, {@code append s} and {@code get}. A get may return nil for the
+ * empty string.
  */
 final class AppendString implements TextModel {
     private final String initial;

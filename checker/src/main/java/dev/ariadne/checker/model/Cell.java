@@ -2,8 +2,8 @@ package dev.ariadne.checker.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an object with one value holds: the value, or null for none. */
+/** The state of an object that holds one value. A null value means that the object is empty. */
 public record Cell(@Nullable Object value) {
-    /** Holds no value. */
+    /** The empty state. */
     public static final Cell NOTHING = new Cell(null);
 }

@@ -3,9 +3,9 @@ package dev.ariadne.checker.model;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** An object that holds one value or none, so that every operation is a look at it, a new value for it, or both. */
+/** A model of an object that holds at most one value. Every operation reads the value, replaces it, or both. */
 public interface CellModel extends Model<Cell> {
-    /** What {@code operation} demands and leaves, whatever the state. */
+    /** Returns the operation's precondition and effect, which must not depend on the state. */
     Access access(Operation operation);
 
     @Override
@@ -27,26 +27,26 @@ public interface CellModel extends Model<Cell> {
     default String explain(Cell state, Operation operation) {
         Access access = access(operation);
         if (access.requires() != null && access.requires().equals(access.refuses())) {
-            return "it can never happen";
+            return "it is impossible in every state";
         }
         if (access.requires() != null) {
-            return "it needs " + describe(access.requires()) + " and finds " + describe(state);
+            return "it requires " + describe(access.requires()) + ", but the value is " + describe(state);
         }
-        return "it needs another value than " + describe(state);
+        return "it requires a value other than " + describe(state);
     }
 
     /**
-     * What an operation does to a cell.
+     * The precondition and effect of an operation on a cell.
      *
-     * @param requires the only state in which it can happen; null if any will do
-     * @param refuses a state in which it cannot happen; null if there is none. With {@code requires} the same, it never can
-     * @param leaves the state it leaves; null if it leaves the one it found
+     * @param requires the only state in which the operation is possible, or null for any state
+     * @param refuses a state in which it is impossible, or null; if equal to {@code requires}, it is never possible
+     * @param leaves the resulting state, or null if the state is unchanged
      */
     record Access(
             @Nullable Cell requires,
             @Nullable Cell refuses,
             @Nullable Cell leaves) {
-        /** Can happen anywhere and changes nothing. */
+        /** An access that is always possible and has no effect. */
         public static final Access NONE = new Access(null, null, null);
 
         public static Access read(Cell value) {
@@ -61,7 +61,7 @@ public interface CellModel extends Model<Cell> {
             return new Access(from, null, to);
         }
 
-        /** Sees that the value is another one. */
+        /** Returns an access that observes any value other than {@code other}. */
         public static Access miss(Cell other) {
             return new Access(null, other, null);
         }

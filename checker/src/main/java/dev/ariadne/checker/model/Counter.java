@@ -5,7 +5,9 @@ import dev.ariadne.checker.history.RecordedValues;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A counter: {@code add n}, any integer; {@code read}, which answers the sum, or nil if nobody kept the answer. */
+/**
+ * A counter. {@code add n} adds any integer, and {@code read} returns the sum, or nil if the response was not recorded.
+ */
 final class Counter implements SumModel {
     private final BigInteger initial;
 

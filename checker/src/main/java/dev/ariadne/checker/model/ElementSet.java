@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set: {@code add v} and {@code remove v}, which may answer whether that changed anything (true or false; any other answer says
- * nothing); {@code read}, which answers all elements, as a set or a list in any order.
+ * A set. {@code add v} and {@code remove v} may return true or false to report whether they changed it; any other
+ * output is ignored. {@code read} returns all elements, as a set or as a list in any order.
  */
 final class ElementSet implements SetModel<PersistentMap> {
     private final List<?> first;
@@ -65,7 +65,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return Growth.read(read);
         }
         if (operation.output() != null) {
-            throw Malformed.value(operation, "a set or a list as the answer", operation.output());
+            throw Malformed.value(operation, "a set or a list as its output", operation.output());
         }
         return operation.ok() && options.nilRead() == NilRead.ABSENT ? Growth.read(List.of()) : Growth.NONE;
     }
@@ -96,7 +96,10 @@ final class ElementSet implements SetModel<PersistentMap> {
         };
     }
 
-    /** Whether the answer agrees that there was or was not a change. Jepsen's clients answer the input, which says nothing. */
+    /**
+     * Returns whether the output is consistent with {@code change}. Jepsen's clients echo the input, which is
+     * consistent with both.
+     */
     private static boolean saw(Operation operation, boolean change) {
         boolean told = operation.output() instanceof Boolean
                 && operation.input() != null
@@ -110,7 +113,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return !operation.ok() || options.nilRead() == NilRead.UNKNOWN || elements.size() == 0;
         }
         if (!(output instanceof Collection<?> read)) {
-            throw Malformed.value(operation, "a set or a list as the answer", output);
+            throw Malformed.value(operation, "a set or a list as its output", output);
         }
         if (read.size() < elements.size()) {
             return false;
@@ -129,24 +132,24 @@ final class ElementSet implements SetModel<PersistentMap> {
     public String explain(PersistentMap elements, Operation operation) {
         if (!operation.function().equals("read")) {
             Object element = Malformed.notNil(operation, operation.argument());
-            String there = elements.get(element) == null ? " is not there" : " is there";
-            return "it answers " + operation.output() + ", and " + Values.print(element) + there;
+            String there = elements.get(element) == null ? " is not in the set" : " is in the set";
+            return "it returns " + operation.output() + ", but " + Values.print(element) + there;
         }
         Collection<?> read = operation.output() instanceof Collection<?> seen ? seen : List.of();
         for (Object element : read) {
             if (elements.get(element) == null) {
-                return "it sees " + Values.print(element) + ", which is not there";
+                return "it returns " + Values.print(element) + ", which is not in the set";
             }
         }
         for (Object element : elements.keys()) {
             if (!read.contains(element)) {
-                return "it does not see " + Values.print(element) + ", which is there";
+                return "it does not return " + Values.print(element) + ", which is in the set";
             }
         }
         return SetModel.super.explain(elements, operation);
     }
 
-    /** This set seen by some of its members. */
+    /** Projects this set onto some of its elements. */
     private final class Members implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue, first in, first out: {@code enqueue v}; {@code dequeue}, which answers what it took, or nil if there was nothing. One
- * of unknown outcome takes the first element, whatever it is.
+ * A FIFO queue with {@code enqueue v} and {@code dequeue}. A dequeue returns the element, or nil if the queue was
+ * empty. An indeterminate dequeue removes the first element, if there is one.
  */
 final class FifoQueue implements QueueModel<PersistentQueue> {
     private final List<?> first;
@@ -71,9 +71,9 @@ final class FifoQueue implements QueueModel<PersistentQueue> {
 
     @Override
     public String explain(PersistentQueue queue, Operation operation) {
-        String first = queue.isEmpty() ? "the queue is empty" : "the first is " + Values.print(queue.first());
+        String first = queue.isEmpty() ? "the queue is empty" : "the first element is " + Values.print(queue.first());
         return operation.output() == null
-                ? "it finds nothing, and " + first
-                : "it takes " + Values.print(operation.output()) + ", and " + first;
+                ? "it returns nothing, but " + first
+                : "it returns " + Values.print(operation.output()) + ", but " + first;
     }
 }

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** In which states objects may have been when somebody began to record what is done to them. */
+/** Derives the states that an object may have had when recording began. */
 final class FirstStates {
-    /** A value that no operation asks for. */
+    /** Represents any value that no operation observed. */
     private static final Cell UNSEEN = new Cell(new Symbol("unknown"));
 
     private static final int SUMS_MAX = 1_000;
@@ -25,8 +25,8 @@ final class FirstStates {
     private FirstStates() {}
 
     /**
-     * The values that a cell may have held. It matters only to what comes before every change, so to what was invoked before the first
-     * change completed; and what completed before any was invoked has seen it.
+     * Returns the candidate initial values of a cell. Only operations invoked before the first write completed can
+     * observe the initial value. An operation that completed before any write was invoked has certainly observed it.
      */
     static List<Model<Cell>> cells(
             CellModel empty, Function<@Nullable Object, CellModel> from, List<Operation> operations) {
@@ -54,7 +54,10 @@ final class FirstStates {
         return candidates;
     }
 
-    /** The sums that a counter may have had, given what the read that completed first saw, and what may have been added before it. */
+    /**
+     * Returns the candidate initial sums of a counter: the result of the first completed read, minus any additions that
+     * may precede it.
+     */
     static List<Model<BigInteger>> counters(List<Operation> operations) {
         Counter zero = new Counter(BigInteger.ZERO);
         Operation first = null;
@@ -77,8 +80,8 @@ final class FirstStates {
                 sums = next;
                 if (sums.size() > SUMS_MAX) {
                     throw new IllegalArgumentException(
-                            "too much was added while the counter was first read to tell what it"
-                                    + " held before; say it with --initial");
+                            "cannot infer the counter's initial value, because too many additions overlap"
+                                    + " the first read; specify it with --initial");
                 }
             }
         }
@@ -86,8 +89,9 @@ final class FirstStates {
     }
 
     /**
-     * The set that held what all reads saw: an element that is never removed was there all the time, or need not have been there first.
-     * Of one that is removed, or whose operations say whether they changed anything, that cannot be told.
+     * Returns a set that initially holds the elements common to all reads. An element that is never removed was either
+     * present throughout or need not have been present initially. This does not hold for an element that is removed, or
+     * whose operations report whether they changed the set, so such histories are rejected.
      */
     static Model<PersistentMap> set(ElementSet empty, ModelOptions options, List<Operation> operations) {
         Map<Object, Integer> seen = new LinkedHashMap<>();
@@ -104,8 +108,8 @@ final class FirstStates {
         }
         for (Object element : unclear) {
             if (seen.containsKey(element)) {
-                throw new IllegalArgumentException("whether " + EdnWriter.excerpt(element)
-                        + " was there first cannot be told; say what the set held, as in --initial '#{1 2}'");
+                throw new IllegalArgumentException("cannot infer whether " + EdnWriter.excerpt(element)
+                        + " was initially in the set; specify the initial elements, as in --initial '#{1 2}'");
             }
         }
         int all = reads;

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Those keys of a key-value store that ranges join: the state is what each of them holds. */
+/**
+ * Models several keys of a key-value store as one object, because range reads span them. The state maps each key to its
+ * value.
+ */
 final class JoinedKeys implements Model<PersistentMap> {
     private final KeyValue each;
 
@@ -77,7 +80,7 @@ final class JoinedKeys implements Model<PersistentMap> {
         return exact && all ? state : null;
     }
 
-    /** Some of the keys. */
+    /** Projects the store onto some of its keys. */
     private final class Keys implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

@@ -10,18 +10,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a history with ranges. A range joins the keys it reads, of those that some other operation names (the rest never
- * hold anything): with the keys in their order, what is joined is a run of neighbours, so that one pass over the sorted keys finds
- * the parts.
+ * Partitions a history that contains range reads. A range joins those of its keys that some other operation names; all
+ * other keys are always empty. Joined keys are adjacent in sorted order, so one pass over the sorted keys finds the
+ * partitions.
  */
 final class KeyJoin {
     private final KeyValue model;
     private final List<Operation> operations;
 
-    /** All keys that a range can hold, with the run each is in. */
+    /** Maps every key that a range could contain to its run. */
     private final NavigableMap<Object, Run> runs = new TreeMap<>(KeyRange.ORDER);
 
-    /** Neighbouring keys that are judged together; it is joined if a range reads them. */
+    /** Adjacent keys that are checked together. {@code joined} is true if a range reads them. */
     private static final class Run {
         final List<Object> keys = new ArrayList<>();
         boolean joined;
@@ -38,7 +38,7 @@ final class KeyJoin {
         join();
     }
 
-    /** Puts each key into a run, the one of the key before it if some range reads both. */
+    /** Assigns each key to a run. A key shares the previous key's run if some range contains both. */
     private void join() {
         Map<Object, Integer> begin = new LinkedHashMap<>();
         Map<Object, Integer> end = new LinkedHashMap<>();
@@ -84,7 +84,10 @@ final class KeyJoin {
         return partitions;
     }
 
-    /** What {@code operation} is about: joined keys, a range without any key that the history names, or a key. */
+    /**
+     * Returns the operation's partition: a run of joined keys, a single key, or a range that contains no key of the
+     * history.
+     */
     private @Nullable Object part(Operation operation) {
         Object key = operation.key();
         if (!KeyRange.isRange(operation)) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys from {@code from} up to, but not including, {@code to}: both strings or both integers, as are the keys. */
+/** The keys from {@code from} (inclusive) to {@code to} (exclusive). The bounds are both strings or both integers. */
 record KeyRange(Object from, Object to) {
-    /** Integers before strings, each in their own order. */
+    /** Sorts integers before strings, and each type in its natural order. */
     static final Comparator<Object> ORDER = (a, b) -> {
         if (a instanceof Long number) {
             return b instanceof Long other ? Long.compare(number, other) : -1;
@@ -21,7 +21,7 @@ record KeyRange(Object from, Object to) {
         return operation.function().equals("range");
     }
 
-    /** The range that {@code operation} reads. */
+    /** Returns the range that an operation reads. */
     static KeyRange of(Operation operation) {
         if (operation.key() instanceof List<?> bounds && bounds.size() == 2) {
             Object from = bounds.get(0);
@@ -33,7 +33,7 @@ record KeyRange(Object from, Object to) {
         throw Malformed.value(operation, "two strings or two integers as its key", operation.key());
     }
 
-    /** True for a key that a range can hold. */
+    /** Returns whether a range can contain this key. */
     static boolean isOrdered(@Nullable Object key) {
         return key instanceof String || key instanceof Long;
     }
@@ -42,7 +42,7 @@ record KeyRange(Object from, Object to) {
         return key.getClass() == from.getClass() && ORDER.compare(from, key) <= 0 && ORDER.compare(key, to) < 0;
     }
 
-    /** What {@code operation} says it found; null if it says nothing. */
+    /** Returns the entries in a range read's output, or null if it has no output. */
     static @Nullable Map<Object, Object> found(Operation operation) {
         if (operation.output() == null) {
             return null;
@@ -56,7 +56,7 @@ record KeyRange(Object from, Object to) {
                 add(operation, found, pair.get(0), pair.get(1));
             }
         } else {
-            throw Malformed.value(operation, "a map or a list of pairs as the answer", operation.output());
+            throw Malformed.value(operation, "a map or a list of pairs as its output", operation.output());
         }
         return found;
     }
@@ -65,7 +65,7 @@ record KeyRange(Object from, Object to) {
             Operation operation, Map<Object, Object> found, @Nullable Object key, @Nullable Object value) {
         if (!isOrdered(key) || value == null || found.put(key, value) != null) {
             throw Malformed.value(
-                    operation, "strings or integers, each once and with a value, as the answer", operation.output());
+                    operation, "distinct string or integer keys with values as its output", operation.output());
         }
     }
 }

@@ -11,16 +11,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a key-value store, its state being the value, if there is one.
+ * One key of a key-value store. The state is the key's value, if it has one.
  *
  * <ul>
- *   <li>{@code put v}, {@code write v}: any answer
- *   <li>{@code get}, {@code read}: answers the value, nil if there is none
- *   <li>{@code delete}: answers true if there was something to delete, false if not; nil, like any other answer, says nothing
- *   <li>{@code cas [from to]}, a nil from meaning that there is no value: answers true, or its own input as Jepsen's clients do,
- *       if it swapped; false if it did not; {@code [false actual]} if it did not because there was {@code actual}
- *   <li>{@code range}, about the key {@code [from to]}: answers what the keys from {@code from} up to, but not including, {@code
- *       to} hold, as a map or a list of pairs. See {@link JoinedKeys}
+ *   <li>{@code put v} and {@code write v} may return anything.
+ *   <li>{@code get} and {@code read} return the value, or nil if the key is absent.
+ *   <li>{@code delete} returns true if the key existed and false if it did not. Any other output is ignored.
+ *   <li>{@code cas [from to]} returns true, or its own input as Jepsen's clients do, if it swapped. Otherwise it
+ *       returns false or {@code [false actual]}. A nil {@code from} expects the key to be absent.
+ *   <li>{@code range} has the key {@code [from to]}. It returns the entries from {@code from} (inclusive) to {@code to}
+ *       (exclusive), as a map or a list of pairs. See {@link JoinedKeys}.
  * </ul>
  */
 final class KeyValue implements CellModel {
@@ -41,8 +41,7 @@ final class KeyValue implements CellModel {
     public List<Partition> partitions(History history) {
         if (history.operations().stream().anyMatch(KeyRange::isRange)) {
             checkArgument(
-                    initial.equals(Cell.NOTHING),
-                    "a range has no answer where every key holds something at first, whether or not it is named");
+                    initial.equals(Cell.NOTHING), "range reads cannot be checked if every key has an initial value");
             return new KeyJoin(this, options.observed(history.operations())).partitions();
         }
         List<Partition> partitions = new ArrayList<>();
@@ -98,6 +97,6 @@ final class KeyValue implements CellModel {
         if (output instanceof List<?> miss && miss.size() == 2 && Boolean.FALSE.equals(miss.get(0))) {
             return new Access(new Cell(miss.get(1)), from, null);
         }
-        throw Malformed.value(operation, "true, false, [false actual] or its input as the answer", output);
+        throw Malformed.value(operation, "true, false, [false actual] or its input as its output", output);
     }
 }

@@ -6,7 +6,7 @@ import dev.ariadne.checker.history.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The words in which models refuse operations that are not theirs. */
+/** Creates the exceptions with which models reject unsupported or malformed operations. */
 final class Malformed {
     private Malformed() {}
 
@@ -15,7 +15,7 @@ final class Malformed {
                 + " in this model, which has " + known + others(operation.function()));
     }
 
-    /** Which models have a function that this one has not. */
+    /** Returns a hint that names the models that support a function. */
     private static String others(String function) {
         String models = switch (function) {
             case "read", "write" -> "register and cas-register";
@@ -27,15 +27,15 @@ final class Malformed {
             case "txn" -> "list-append, rw-register and multi-register";
             default -> "";
         };
-        return models.isEmpty() ? "" : "; for :" + function + " there are " + models;
+        return models.isEmpty() ? "" : "; :" + function + " is supported by " + models;
     }
 
     static IllegalArgumentException value(Operation operation, String expected, @Nullable Object found) {
-        return new IllegalArgumentException(at(operation) + ": " + function(operation) + " wants " + expected + ", not "
-                + EdnWriter.excerpt(found));
+        return new IllegalArgumentException(at(operation) + ": " + function(operation) + " requires " + expected
+                + ", not " + EdnWriter.excerpt(found));
     }
 
-    /** {@code value} as the list of two that it must be. */
+    /** Returns the value as a list of two elements, or throws. */
     static List<?> pair(Operation operation, @Nullable Object value) {
         if (value instanceof List<?> pair && pair.size() == 2) {
             return pair;
@@ -43,7 +43,7 @@ final class Malformed {
         throw value(operation, "a pair", value);
     }
 
-    /** {@code value} as the string that it must be. */
+    /** Returns the value as a string, or throws. */
     static String string(Operation operation, @Nullable Object value) {
         if (value instanceof String string) {
             return string;
@@ -51,7 +51,7 @@ final class Malformed {
         throw value(operation, "a string", value);
     }
 
-    /** {@code value}, which must not be nil. */
+    /** Returns the value, or throws if it is nil. */
     static Object notNil(Operation operation, @Nullable Object value) {
         if (value == null) {
             throw value(operation, "a value", null);
@@ -59,7 +59,7 @@ final class Malformed {
         return value;
     }
 
-    /** The text of a keyword or a string; null for what is none. */
+    /** Returns the text of a keyword or string, or null for any other value. */
     static @Nullable String name(@Nullable Object value) {
         if (value instanceof Keyword keyword) {
             return keyword.name();

@@ -8,37 +8,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequential specification of one object (Herlihy and Wing 1990, §2.2): what each operation does, one at a time.
+ * The sequential specification of one object (Herlihy and Wing 1990, §2.2): an initial state and the effect of each
+ * operation.
  *
- * @param <S> a state: immutable, with {@code equals} and {@code hashCode}
+ * @param <S> the type of states, which must be immutable and implement {@code equals} and {@code hashCode}
  */
 public interface Model<S> {
-    /** The state before any operation. */
+    /** Returns the state before any operation. */
     S initial();
 
     /**
-     * The state after {@code operation}, or null if it cannot happen in {@code state} or would not have answered as it did. The
-     * answer is known only if the operation is {@link Operation#ok}; otherwise the step is its effect, whatever it answered. It
-     * depends on nothing of an operation but key, function, input, whether it is {@code ok}, and output.
+     * Returns the state after an operation, or null if the operation is impossible in {@code state} or would have
+     * returned a different output. If the operation is not {@link Operation#ok}, its output is unknown, and this method
+     * applies only its effect. The result must depend only on the state and on the operation's key, function, input,
+     * output and {@code ok()}.
      *
-     * @throws IllegalArgumentException if the model has no such operation, whatever the state
+     * @throws IllegalArgumentException if the model does not support the operation in any state
      */
     @Nullable
     S step(S state, Operation operation);
 
     /**
-     * True only if {@code operation} leaves every state that allows it as it is. False is always right; true spares the search
-     * from trying orders that differ in nothing.
+     * Returns true only if the operation never changes the state. False is always safe; true lets the search skip
+     * equivalent orders.
      */
     default boolean readOnly(Operation operation) {
         return false;
     }
 
     /**
-     * The parts of {@code history} that are judged apart, in order of first use: here, one for each key, and this the model of
-     * each. What engines and all who look at their verdicts see of the history is these parts.
+     * Splits a history into partitions that are checked independently, in order of first use. By default there is one
+     * partition per key, with this model. Engines and reports see the history only through these partitions.
      *
-     * @throws IllegalArgumentException if an operation does not even say which part it belongs to
+     * @throws IllegalArgumentException if an operation cannot be assigned to a partition
      */
     default List<Partition> partitions(History history) {
         List<Partition> partitions = new ArrayList<>();
@@ -47,32 +49,36 @@ public interface Model<S> {
     }
 
     /**
-     * What {@code operation} is about, for who judges apart what can be without having seen the whole history: here, its key. Equal
-     * for any two operations that could be in one of {@link #partitions}.
+     * Returns the object that an operation accesses, by default its key. The online checker uses this to partition a
+     * history that it has not seen in full. The result must be equal for any two operations that {@link #partitions}
+     * could put together.
      */
     default @Nullable Object object(Operation operation) {
         return operation.key();
     }
 
-    /** How to look at part of the object; null (here) if it has no parts. Only for histories with those {@code operations}. */
+    /**
+     * Returns projections of the object onto some of its elements, or null (the default) if there are none. They are
+     * valid only for the given operations.
+     */
     default @Nullable Views<S> views(Collection<Operation> operations) {
         return null;
     }
 
-    /** True if this is the model of each object of many, so that values in a file are pairs {@code [key value]}. */
+    /** Returns whether this model describes one key of many, so that values in a file are pairs {@code [key value]}. */
     default boolean keyed() {
         return false;
     }
 
-    /** {@code state} in a few words, for people. */
+    /** Describes a state briefly, for reports. */
     default String describe(S state) {
         return Values.print(state);
     }
 
-    /** Why {@link #step} refuses {@code operation} in {@code state}, for people. */
+    /** Explains why {@link #step} rejects an operation in a state, for reports. */
     default String explain(S state, Operation operation) {
         String what = operation.ok() && operation.output() != null
-                ? "it cannot answer " + Values.print(operation.output())
+                ? "it cannot return " + Values.print(operation.output())
                 : "it is not possible";
         return what + " in state " + describe(state);
     }

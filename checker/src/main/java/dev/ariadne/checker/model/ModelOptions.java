@@ -5,35 +5,37 @@ import dev.ariadne.checker.history.Outcome;
 import java.util.List;
 
 /**
- * How to take two things that histories leave open.
+ * Resolves two ambiguities in recorded histories.
  *
- * @param failedCas what it means that a compare-and-set ended {@code FAIL}
- * @param nilRead what it means that a read answered nil
+ * @param failedCas the meaning of a compare-and-set whose outcome is {@code FAIL}
+ * @param nilRead the meaning of a read that returned nil
  */
 public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
-    /** What a compare-and-set tells that ended {@code FAIL}. One that answered false has told what it saw either way. */
+    /**
+     * The meaning of a compare-and-set whose outcome is {@code FAIL}. One that returned false is always an observation.
+     */
     public enum FailedCas {
-        /** Nothing: it did not happen, for whatever reason. */
+        /** The operation did not run. */
         IGNORE,
-        /** It happened, and found another value than it expected. */
+        /** The operation ran and found a value other than the expected one. */
         OBSERVE
     }
 
-    /** What a read tells that answered nil. */
+    /** The meaning of a read that returned nil. */
     public enum NilRead {
-        /** Nothing: nobody kept the answer. */
+        /** The response was not recorded. */
         UNKNOWN,
-        /** There was nothing to read. */
+        /** The object was empty. */
         ABSENT
     }
 
-    /** As Knossos takes them. */
+    /** Knossos' interpretation. */
     public static final ModelOptions KNOSSOS = new ModelOptions(FailedCas.IGNORE, NilRead.UNKNOWN);
 
-    /** As a store that answers "not found" means them. */
+    /** The interpretation for a store that responds with "not found". */
     public static final ModelOptions STORE = new ModelOptions(FailedCas.IGNORE, NilRead.ABSENT);
 
-    /** {@code operations} with each compare-and-set that failed as the observation that it is taken for. */
+    /** Converts each failed compare-and-set into one that returned false, if these options ask for it. */
     List<Operation> observed(List<Operation> operations) {
         if (failedCas == FailedCas.IGNORE) {
             return operations;

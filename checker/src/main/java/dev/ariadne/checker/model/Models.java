@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The models that come with the checker, by the names the command line knows them under. */
+/** The built-in models. Their names are those of the command line. */
 public final class Models {
-    /** What {@link #named} knows. */
+    /** The names that {@link #named} accepts. */
     public static final List<String> NAMES = List.of(
             "register",
             "cas-register",
@@ -28,16 +28,16 @@ public final class Models {
 
     private Models() {}
 
-    /** {@link #named(String, Object, ModelOptions)} with the model's own {@link #options}. */
+    /** Like {@link #named(String, Object, ModelOptions)}, with the model's default {@link #options}. */
     public static Model<?> named(String name, @Nullable Object initial) {
         return named(name, initial, options(name));
     }
 
     /**
-     * The model of that name. {@code initial} is its first state as an EDN value, null for the model's own: an empty register,
-     * key, queue or set, the empty string, zero, {@code free}, no registers.
+     * Returns the model with the given name.
      *
-     * @throws IllegalArgumentException if there is no such model, or its states are not like {@code initial}
+     * @param initial the initial state as an EDN value, or null for the default: empty, zero or {@code free}
+     * @throws IllegalArgumentException if the model does not exist or the initial state has the wrong type
      */
     public static Model<?> named(String name, @Nullable Object initial, ModelOptions options) {
         return switch (name) {
@@ -59,7 +59,7 @@ public final class Models {
         return "no model '" + name + "'; there are " + String.join(", ", NAMES);
     }
 
-    /** A first state as the command line takes it. */
+    /** Returns an example of an initial state in command-line syntax. */
     private static String example(String name) {
         return switch (name) {
             case "multi-register" -> "{:x 1 :y 2}";
@@ -69,9 +69,9 @@ public final class Models {
     }
 
     /**
-     * The model of that name for objects that were in use before anybody recorded them, each of which may have held anything.
+     * Returns the named model for objects whose initial states are unknown and may differ by key.
      *
-     * @throws IllegalArgumentException if there is no such model, or what its objects held has to be said
+     * @throws IllegalArgumentException if the model does not exist or requires an explicit initial state
      */
     public static Model<?> ofUnknownFirst(String name, ModelOptions options) {
         return switch (name) {
@@ -89,14 +89,15 @@ public final class Models {
                 yield new AnyFirst<>(empty, operations -> List.of(FirstStates.set(empty, options, operations)));
             }
             case "multi-register", "fifo-queue", "unordered-queue", "append-kv" ->
-                throw new IllegalArgumentException("what a " + name + " held first has to be said, as in --initial '"
+                throw new IllegalArgumentException("the initial state of a " + name
+                        + " must be specified, as in --initial '"
                         + example(name) + "'; --initial unknown is for register, cas-register, key-value, counter,"
                         + " mutex and set");
             default -> throw new IllegalArgumentException(noModel(name));
         };
     }
 
-    /** How that model takes what histories leave open, unless told otherwise; a nil that a store answers means "not found". */
+    /** Returns a model's default options. For stores and queues, a nil response means "not found". */
     public static ModelOptions options(String name) {
         return switch (name) {
             case "key-value", "append-kv", "fifo-queue", "unordered-queue" -> ModelOptions.STORE;
@@ -104,12 +105,12 @@ public final class Models {
         };
     }
 
-    /** True if that model has a compare-and-set, so that {@link ModelOptions#failedCas} makes a difference. */
+    /** Returns whether a model has compare-and-set, so that {@link ModelOptions#failedCas} applies. */
     public static boolean swaps(String name) {
         return name.equals("cas-register") || name.equals("key-value");
     }
 
-    /** True if that model has answers that may be nil either way, so that {@link ModelOptions#nilRead} makes a difference. */
+    /** Returns whether a nil response is ambiguous in a model, so that {@link ModelOptions#nilRead} applies. */
     public static boolean readsNil(String name) {
         return !name.equals("mutex") && !name.equals("counter") && !name.equals("unordered-queue");
     }
@@ -132,14 +133,14 @@ public final class Models {
         return named("cas-register", initial);
     }
 
-    /** A key-value store, initially empty; operations name their key. */
+    /** Returns an initially empty key-value store. Each operation must have a key. */
     public static Model<?> keyValue() {
         return named("key-value", null);
     }
 
     /**
-     * The same store, initially empty, as one object, whether or not a range joins its keys: for who judges it while it is in use, and
-     * cannot know what a later range will join.
+     * Like {@link #keyValue}, but treats all keys as one object. Use it to check range reads online, where it is not
+     * yet known which keys a later range will span.
      */
     public static Model<?> joinedKeyValue() {
         return new JoinedKeys(new KeyValue(null, ModelOptions.STORE));
@@ -149,7 +150,7 @@ public final class Models {
         if (initial == null || initial instanceof String) {
             return initial == null ? "" : (String) initial;
         }
-        throw wrong("append-kv starts with a string", initial);
+        throw wrong("the initial state of append-kv must be a string", initial);
     }
 
     private static BigInteger integer(@Nullable Object initial) {
@@ -159,7 +160,7 @@ public final class Models {
         if (initial instanceof Long || initial instanceof BigInteger) {
             return new BigInteger(initial.toString());
         }
-        throw wrong("counter starts with an integer", initial);
+        throw wrong("the initial state of counter must be an integer", initial);
     }
 
     private static List<?> list(@Nullable Object initial) {
@@ -169,7 +170,7 @@ public final class Models {
         if (initial == null) {
             return List.of();
         }
-        throw wrong("fifo-queue starts with a list of elements", initial);
+        throw wrong("the initial state of fifo-queue must be a list of elements", initial);
     }
 
     private static Collection<?> elements(String name, @Nullable Object initial) {
@@ -179,7 +180,7 @@ public final class Models {
         if (initial == null) {
             return List.of();
         }
-        throw wrong(name + " starts with a set or a list of elements", initial);
+        throw wrong("the initial state of " + name + " must be a set or a list of elements", initial);
     }
 
     private static boolean held(@Nullable Object initial) {
@@ -189,7 +190,7 @@ public final class Models {
         if (initial.equals(new Symbol("held"))) {
             return true;
         }
-        throw wrong("mutex starts free or held", initial);
+        throw wrong("the initial state of mutex must be free or held", initial);
     }
 
     private static Map<Object, Object> registers(@Nullable Object initial) {
@@ -197,12 +198,13 @@ public final class Models {
             return new LinkedHashMap<>();
         }
         if (!(initial instanceof Map<?, ?> map)) {
-            throw wrong("multi-register starts with a map of registers", initial);
+            throw wrong("the initial state of multi-register must be a map of registers", initial);
         }
         Map<Object, Object> registers = new LinkedHashMap<>();
         map.forEach((register, value) -> {
             if (register == null || value == null) {
-                throw new IllegalArgumentException("multi-register has no nil in " + EdnWriter.excerpt(initial));
+                throw new IllegalArgumentException(
+                        "the initial state of multi-register must not contain nil: " + EdnWriter.excerpt(initial));
             }
             registers.put(register, value);
         });

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several registers behind one object: {@code txn [[:read k v] [:write k v] …]}, also {@code :r} and {@code :w}, its steps in
- * order and all at once.
+ * Several registers in one object. {@code txn [[:read k v] [:write k v] …]} runs its steps in order and atomically.
+ * {@code :r} and {@code :w} are also accepted.
  */
 final class MultiRegister implements Model<PersistentMap> {
     private final PersistentMap initial;
@@ -77,7 +77,7 @@ final class MultiRegister implements Model<PersistentMap> {
         if (step instanceof List<?> other && isNamed(other, "append", "append")) {
             throw new IllegalArgumentException("event " + operation.invoked().event() + " of process "
                     + operation.client()
-                    + ": no model of registers covers appends in transactions; --model list-append does");
+                    + ": register models do not support appends in transactions; use --model list-append");
         }
         throw Malformed.value(operation, "steps [:read k v] or [:write k v]", step);
     }
@@ -95,7 +95,7 @@ final class MultiRegister implements Model<PersistentMap> {
         return read == null ? options.nilRead() == NilRead.UNKNOWN || value == null : read.equals(value);
     }
 
-    /** Some of the registers. */
+    /** Projects the object onto some of its registers. */
     private final class Registers implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

@@ -3,7 +3,10 @@ package dev.ariadne.checker.model;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** A lock that anyone may release: {@code acquire} and {@code release}, each possible only where it changes something. */
+/**
+ * A lock that any client may release. {@code acquire} requires it to be free, and {@code release} requires it to be
+ * held.
+ */
 final class Mutex implements Model<Boolean> {
     private final boolean initiallyHeld;
 
@@ -33,6 +36,6 @@ final class Mutex implements Model<Boolean> {
 
     @Override
     public String explain(Boolean held, Operation operation) {
-        return held ? "the lock is held" : "nobody holds the lock";
+        return held ? "the lock is held" : "the lock is not held";
     }
 }

@@ -5,11 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a history that is judged alone: the whole is linearizable if and only if each part is (Herlihy and Wing 1990, §3.1).
+ * A part of a history that is checked independently. A history is linearizable if and only if every partition is
+ * (Herlihy and Wing 1990, §3.1).
  *
- * @param key the object it is about, the list of several that something joins, or null if the history knows only one
- * @param model what that object is meant to do
- * @param operations those on it, in order of invocation
+ * @param key the object's key, a list of joined keys, or null if the history has only one object
+ * @param model the object's specification
+ * @param operations the operations on the object, in order of invocation
  */
 public record Partition(@Nullable Object key, Model<?> model, List<Operation> operations) {
     public Partition {

@@ -10,22 +10,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map that shares what it can with the maps it was made from, so that the states of a search cost what they differ
- * in: a trie over the hashes of its keys, five bits at a time (Bagwell 2001), in the canonical form of Steindorfer and Vinju
- * (2015), where equal maps have equal shapes. Keys may be null, values not.
+ * An immutable map with structural sharing, so that the states of a search use memory only for their differences. It is
+ * a hash trie with five bits per level (Bagwell 2001), in the canonical form of Steindorfer and Vinju (2015), where
+ * equal maps have equal shapes. Keys may be null, but values may not.
  */
 final class PersistentMap {
     static final PersistentMap EMPTY = new PersistentMap(new Node(0, 0, new Object[0]), 0, 0);
 
     private static final int BITS = 5;
 
-    /** At this shift the bits of a hash are spent, and keys of the same hash stand side by side. */
+    /** The shift at which all hash bits are used up. Nodes at this level hold a list of colliding keys. */
     private static final int SPENT = 35;
 
     private final Node root;
     private final int size;
 
-    /** Sum over the entries. Invariant: equal maps have equal sums. */
+    /** The sum of the entries' hashes, which is equal for equal maps. */
     private final int hash;
 
     private PersistentMap(Node root, int size, int hash) {
@@ -43,7 +43,6 @@ final class PersistentMap {
         return root.get(key, spread(key), 0);
     }
 
-    /** This map with {@code value} under {@code key}. */
     PersistentMap with(@Nullable Object key, Object value) {
         Object before = get(key);
         if (value.equals(before)) {
@@ -54,7 +53,6 @@ final class PersistentMap {
         return new PersistentMap(node, before == null ? size + 1 : size, hash - lost + hash(key, value));
     }
 
-    /** This map without {@code key}. */
     PersistentMap without(@Nullable Object key) {
         Object before = get(key);
         return before == null
@@ -62,7 +60,7 @@ final class PersistentMap {
                 : new PersistentMap(root.without(key, spread(key), 0), size - 1, hash - hash(key, before));
     }
 
-    /** How many keys are like that. */
+    /** Counts the keys that match a condition. */
     int count(Predicate<@Nullable Object> wanted) {
         int[] count = new int[1];
         root.forEach((key, value) -> count[0] += wanted.test(key) ? 1 : 0);
@@ -93,7 +91,7 @@ final class PersistentMap {
         return hash;
     }
 
-    /** In no order that means anything, the same for equal contents put there in the same way. */
+    /** Returns the keys in an arbitrary order, which is the same for equal keys inserted in the same sequence. */
     List<@Nullable Object> keys() {
         List<@Nullable Object> keys = new ArrayList<>();
         root.forEach((key, value) -> keys.add(key));
@@ -108,14 +106,14 @@ final class PersistentMap {
     }
 
     /**
-     * A place in the trie. Its slots hold the keys and values that are here, by turns, then the nodes below, each kind in the
-     * order of the bits that lead there. Invariant: no node below has less than two entries in all.
+     * A trie node. Its slots hold alternating keys and values, followed by the child nodes, each group in order of hash
+     * bits. Invariant: every child contains at least two entries in total.
      */
     private static final class Node {
-        /** The bits under which there is an entry here. */
+        /** The bitmap of entries stored in this node. */
         private final int entries;
 
-        /** The bits under which there is a node. Invariant: none of {@code entries}. */
+        /** The bitmap of child nodes. Invariant: disjoint from {@code entries}. */
         private final int nodes;
 
         private final @Nullable Object[] slots;
@@ -130,12 +128,12 @@ final class PersistentMap {
             return 1 << (hash >>> shift & (1 << BITS) - 1);
         }
 
-        /** The slot of that bit's key. */
+        /** Returns the slot of the key for a bit. */
         private int entry(int bit) {
             return 2 * Integer.bitCount(entries & bit - 1);
         }
 
-        /** The slot of that bit's node. */
+        /** Returns the slot of the child for a bit. */
         private int child(int bit) {
             return 2 * Integer.bitCount(entries) + Integer.bitCount(nodes & bit - 1);
         }
@@ -197,7 +195,7 @@ final class PersistentMap {
             return new Node(without.entries, nodes | bit, without.spliced(without.child(bit), 0, below));
         }
 
-        /** Without {@code key}, which is here or below. */
+        /** Returns this node without {@code key}, which must be present. */
         Node without(@Nullable Object key, int hash, int shift) {
             if (shift == SPENT) {
                 return new Node(0, 0, spliced(find(key), 2));
@@ -215,7 +213,9 @@ final class PersistentMap {
                     entries | bit, without.nodes, without.spliced(entry(bit), 0, below.slots[0], below.slots[1]));
         }
 
-        /** The slots with {@code added} in the place of so many from {@code slot} on. */
+        /**
+         * Returns a copy of the slots in which {@code added} replaces {@code removed} slots, starting at {@code slot}.
+         */
         private @Nullable Object[] spliced(int slot, int removed, @Nullable Object... added) {
             @Nullable Object[] spliced = Arrays.copyOf(slots, slots.length - removed + added.length);
             System.arraycopy(added, 0, spliced, slot, added.length);
@@ -246,7 +246,7 @@ final class PersistentMap {
             return true;
         }
 
-        /** Keys of one hash stand in any order. */
+        /** Compares two collision nodes, whose keys may be in any order. */
         private boolean sameSpent(Node that) {
             for (int slot = 0; slot < slots.length; slot += 2) {
                 int other = that.find(slots[slot]);

@@ -7,23 +7,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable queue that shares what it can with the queues it was made from: one list to take from, and a reversed one to add
- * to (Okasaki 1998, §5.2). Its hash is a polynomial in the elements, which either end can be added to and taken from.
+ * An immutable queue with structural sharing: one list to remove from, and a reversed list to add to (Okasaki 1998,
+ * §5.2). The hash is a polynomial in the elements, so it can be updated at either end in constant time.
  */
 final class PersistentQueue {
     static final PersistentQueue EMPTY = new PersistentQueue(null, null, 0, 0, 1);
 
     private static final int BASE = 31;
 
-    /** {@code BASE * INVERSE == 1} in the arithmetic of ints. */
+    /** {@code BASE * INVERSE == 1} in int arithmetic. */
     private static final int INVERSE = 0xbdef7bdf;
 
     private record Link(@Nullable Object element, @Nullable Link next) {}
 
-    /** The elements that came first, in order. Invariant: null only if {@code back} is. */
+    /** The oldest elements, in order. Invariant: null only if {@code back} is null. */
     private final @Nullable Link front;
 
-    /** The other elements, the last first. */
+    /** The remaining elements, newest first. */
     private final @Nullable Link back;
 
     private final int size;
@@ -52,7 +52,7 @@ final class PersistentQueue {
         return front == null;
     }
 
-    /** The element that came first; null if there is none. */
+    /** Returns the oldest element, or null if the queue is empty. */
     @Nullable
     Object first() {
         return front == null ? null : front.element;
@@ -63,7 +63,7 @@ final class PersistentQueue {
         return new PersistentQueue(front, new Link(element, back), size + 1, longer, power * BASE);
     }
 
-    /** The queue without its first element, or the same if there is none. */
+    /** Returns the queue without its oldest element, or this queue if it is empty. */
     PersistentQueue withoutFirst() {
         if (front == null) {
             return this;

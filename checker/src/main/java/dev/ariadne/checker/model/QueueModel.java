@@ -3,20 +3,23 @@ package dev.ariadne.checker.model;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** A queue, so that every operation puts one element into it, takes one out, or finds that there is none. */
+/** A model of a queue. Every operation adds one element, removes one, or finds the queue empty. */
 public interface QueueModel<S> extends Model<S> {
-    /** True if elements leave in the order in which they came; otherwise any may leave. */
+    /** Returns true for a FIFO queue, and false if elements may leave in any order. */
     boolean ordered();
 
-    /** True if there is nothing in it at first. */
+    /** Returns whether the queue is initially empty. */
     boolean startsEmpty();
 
-    /** True if a {@code dequeue} that answered nil found nothing; otherwise it took what nobody knows. */
+    /**
+     * Returns true if a {@code dequeue} that returned nil found the queue empty, and false if it removed an unknown
+     * element.
+     */
     default boolean nilIsEmpty() {
         return false;
     }
 
-    /** What {@code operation}, {@code enqueue v} or {@code dequeue}, does, whatever the state. */
+    /** Returns the effect of {@code enqueue v} or {@code dequeue}, which must not depend on the state. */
     default Turn turn(Operation operation) {
         return switch (operation.function()) {
             case "enqueue" -> Turn.put(Malformed.notNil(operation, operation.argument()));
@@ -26,10 +29,11 @@ public interface QueueModel<S> extends Model<S> {
     }
 
     /**
-     * What an operation does to a queue. If neither is known, it takes an element that nobody knows or finds none.
+     * The effect of an operation on a queue. If both components are null, the operation removes an unknown element or
+     * finds the queue empty.
      *
-     * @param puts the element it puts in, or null
-     * @param takes the element it takes out, or null
+     * @param puts the element added, or null
+     * @param takes the element removed, or null
      */
     record Turn(@Nullable Object puts, @Nullable Object takes) {
         public static final Turn UNKNOWN = new Turn(null, null);

@@ -9,11 +9,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue seen by some of its elements. Who takes an element that nobody knows may take one that is not seen: then it need not
- * happen.
+ * Projects a queue onto some of its elements. A dequeue of an unknown element may have removed one outside the
+ * projection, so it becomes indeterminate.
  *
- * @param queue makes the queue that is left
- * @param nilIsEmpty whether an operation that took nothing found nothing
+ * @param queue creates the model of the projected queue
+ * @param nilIsEmpty whether a dequeue that returned nil found the queue empty
  */
 record QueueViews<S>(QueueModel<S> whole, Function<Set<?>, Model<S>> queue, boolean nilIsEmpty) implements Views<S> {
     @Override

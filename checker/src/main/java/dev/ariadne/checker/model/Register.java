@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register: {@code read}, {@code write v} and, unless it is a plain one, {@code cas [from to]}, which answers anything if it
- * swapped, false if it did not.
+ * A register with {@code read}, {@code write v} and optionally {@code cas [from to]}. A compare-and-set returns false
+ * if it did not swap, and anything else if it did.
  */
 final class Register implements CellModel {
     private final Cell initial;

@@ -4,33 +4,37 @@ import dev.ariadne.checker.history.Operation;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** A set, so that operations add an element, or see all of them, or do something else. */
+/** A model of a set, which classifies operations for the fast paths. */
 public interface SetModel<S> extends Model<S> {
-    /** What is in it at first. */
+    /** Returns the initial elements. */
     Collection<?> elements();
 
-    /** What {@code operation} does, whatever the state; null if it is something else. */
+    /** Describes an operation on a grow-only set, independently of the state. Returns null for any other operation. */
     @Nullable
     Growth growth(Operation operation);
 
-    /** What {@code operation} does to one element, whatever the state; null if it is something else. */
+    /**
+     * Describes an operation that adds or removes one element, independently of the state. Returns null for any other
+     * operation.
+     */
     default @Nullable Change change(Operation operation) {
         return null;
     }
 
     /**
-     * What becomes of an element.
+     * The addition or removal of an element.
      *
-     * @param adds whether it is there then
-     * @param changes whether it was otherwise before; null if nobody knows
+     * @param adds whether the element is present afterwards
+     * @param changes whether the operation changed the set, or null if that is unknown
      */
     record Change(Object element, boolean adds, @Nullable Boolean changes) {}
 
     /**
-     * What an operation sees of a set that only grows, or adds to it. If neither is known, it can happen anywhere and changes nothing.
+     * An addition to or a read of a grow-only set. If both components are null, the operation is always possible and
+     * has no effect.
      *
-     * @param adds an element, which may have been there before; or null
-     * @param sees all elements there are, some perhaps more than once; or null
+     * @param adds the element added, which may already be present, or null
+     * @param sees all elements of the set, possibly with duplicates, or null
      */
     record Growth(@Nullable Object adds, @Nullable Collection<?> sees) {
         public static final Growth NONE = new Growth(null, null);

@@ -4,16 +4,17 @@ import dev.ariadne.checker.history.Operation;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A sum, to which operations add, or which they see. */
+/** A model of a counter. Every operation adds to the sum or reads it. */
 public interface SumModel extends Model<BigInteger> {
-    /** What {@code operation} does, whatever the sum. */
+    /** Describes an operation, independently of the current sum. */
     Term term(Operation operation);
 
     /**
-     * What an operation does to a sum. If neither is known, it can happen anywhere and changes nothing.
+     * An addition to or a read of a sum. If both components are null, the operation is always possible and has no
+     * effect.
      *
-     * @param adds what it adds, or null
-     * @param sees the only sum at which it can happen, or null
+     * @param adds the amount added, or null
+     * @param sees the sum that was read, or null
      */
     record Term(@Nullable BigInteger adds, @Nullable BigInteger sees) {}
 }

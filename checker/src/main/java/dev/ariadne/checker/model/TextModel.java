@@ -3,9 +3,9 @@ package dev.ariadne.checker.model;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** An object that holds a text, so that every operation is a look at it, another text, or more of it. */
+/** A model of a string. Every operation reads it, replaces it or appends to it. */
 public interface TextModel extends Model<String> {
-    /** What {@code operation} sees or does, whatever the state. */
+    /** Describes an operation, independently of the state. */
     Edit edit(Operation operation);
 
     @Override
@@ -20,17 +20,17 @@ public interface TextModel extends Model<String> {
     }
 
     /**
-     * What an operation sees of a text or does to it; at most one of the three.
+     * A read, replacement or append. At most one component is not null.
      *
-     * @param sees the only state in which it can happen; null if any will do
-     * @param puts the state it leaves, or null
-     * @param appends what it adds to the state, or null
+     * @param sees the string that was read
+     * @param puts the new string
+     * @param appends the suffix that is appended
      */
     record Edit(
             @Nullable String sees,
             @Nullable String puts,
             @Nullable String appends) {
-        /** Can happen anywhere and changes nothing. */
+        /** An edit that is always possible and has no effect. */
         public static final Edit NONE = new Edit(null, null, null);
 
         public static Edit read(String text) {

@@ -13,26 +13,32 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text seen by some of the pieces that it is made of. Where texts are put, one sees, too, whether there are others in it, as one
- * mark in front: a text that is not empty does not look so. What a client saw and nobody wrote is a piece of its own.
+ * Projects a string onto some of the pieces that were written to it. If the history has puts, a leading marker stands
+ * for all omitted pieces, so that a non-empty string never looks empty. Text that was read but never written counts as
+ * one more piece.
  */
 final class TextViews implements Views<String> {
     private static final String OTHERS = "…";
 
     private final TextModel whole;
 
-    /** Those that were written. Invariant: none begins with another, so that a text is made of them in one way at most. */
+    /**
+     * The pieces that were written. Invariant: none is a prefix of another, so a string has at most one decomposition.
+     */
     private final Set<String> pieces;
 
     private final Set<Integer> lengths = new TreeSet<>();
 
-    /** Whether others are seen. If texts only grow, what is left is a text that only grows, and easier to judge. */
+    /**
+     * Whether omitted pieces leave a marker. Without puts they do not, so the projection is append-only and easier to
+     * check.
+     */
     private final boolean showsOthers;
 
-    /** By text that was seen. */
+    /** Caches the decomposition of each string. */
     private final Map<String, Made> made = new LinkedHashMap<>();
 
-    /** By first piece, the text that was read last and begins with it. */
+    /** Maps a first piece to the most recently read string that begins with it. */
     private final Map<String, Row> rows = new LinkedHashMap<>();
 
     private TextViews(TextModel whole, Set<String> pieces, boolean showsOthers) {
@@ -42,7 +48,7 @@ final class TextViews implements Views<String> {
         pieces.forEach(piece -> lengths.add(piece.length()));
     }
 
-    /** Null if texts can be made of what {@code operations} write in several ways. */
+    /** Returns null if a string could be decomposed into the written pieces in more than one way. */
     static @Nullable TextViews of(TextModel whole, Collection<Operation> operations) {
         TreeSet<String> pieces = new TreeSet<>();
         pieces.add(whole.initial());
@@ -101,7 +107,7 @@ final class TextViews implements Views<String> {
         return isSeen ? operation : showsOthers ? operation.asking(OTHERS) : null;
     }
 
-    /** The text that is seen, with others. */
+    /** The model of a projected string with a marker for omitted pieces. */
     private record Seen(String initial, TextModel whole) implements Model<String> {
         @Override
         public @Nullable String step(String state, Operation operation) {
@@ -118,7 +124,7 @@ final class TextViews implements Views<String> {
         }
     }
 
-    /** The text that is seen, without others. */
+    /** The model of a projected, append-only string without a marker. */
     private record Grown(String initial, TextModel whole) implements TextModel {
         @Override
         public Edit edit(Operation operation) {
@@ -130,7 +136,7 @@ final class TextViews implements Views<String> {
         return made.computeIfAbsent(text, this::read);
     }
 
-    /** What {@code text} is made of. Texts that grow are read together. */
+    /** Decomposes a string into pieces. Strings that are prefixes of each other share one row. */
     private Made read(String text) {
         String first = String.valueOf(pieceAt(text, 0));
         Row row = rows.get(first);
@@ -145,11 +151,14 @@ final class TextViews implements Views<String> {
         }
         Row alone = new Row();
         String rest = text.substring(extend(alone, text));
-        alone.add(rest.contains(OTHERS) ? OTHERS + rest : rest); // which no text looks like
+        alone.add(rest.contains(OTHERS) ? OTHERS + rest : rest); // no real string has this form
         return new Made(alone, alone.pieces.size());
     }
 
-    /** Adds to a row what follows in a longer text, as far as it is made of pieces. Returns up to where it is. */
+    /**
+     * Extends a row with the following pieces of a longer string. Returns the offset up to which the string consists of
+     * pieces.
+     */
     private int extend(Row row, String text) {
         if (text.length() <= row.text.length()) {
             return text.length();
@@ -176,15 +185,15 @@ final class TextViews implements Views<String> {
         return null;
     }
 
-    /** Pieces that follow each other in texts that were seen. */
+    /** A sequence of pieces that was observed in one or more strings. */
     private static final class Row {
         String text = "";
         final List<String> pieces = new ArrayList<>();
 
-        /** Where each of them ends. */
+        /** The end offset of each piece. */
         private final List<Integer> ends = new ArrayList<>();
 
-        /** By piece: where it stands, in order. */
+        /** The indices at which each piece occurs, in ascending order. */
         final Map<String, List<Integer>> places = new LinkedHashMap<>();
 
         void add(String piece) {
@@ -193,20 +202,20 @@ final class TextViews implements Views<String> {
             pieces.add(piece);
         }
 
-        /** How many pieces there are up to that place in the text; negative if it is inside one. */
+        /** Returns the number of pieces before an offset, or a negative number if the offset is inside a piece. */
         int countTo(int end) {
             int last = Collections.binarySearch(ends, end);
             return end == 0 ? 0 : last < 0 ? -1 : last + 1;
         }
     }
 
-    /** A text: the first pieces of a row. */
+    /** A decomposed string: the first {@code count} pieces of a row. */
     private record Made(Row row, int count) {
         List<String> pieces() {
             return row.pieces.subList(0, count);
         }
 
-        /** Those that are {@code elements}. */
+        /** Returns the pieces that are in {@code elements}, in order. */
         List<String> only(Set<?> elements) {
             List<Integer> places = new ArrayList<>();
             for (Object element : elements) {

@@ -7,20 +7,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue in no order: {@code enqueue v}; {@code dequeue}, which answers what it took, any element, or nil if there was nothing.
+ * An unordered queue with {@code enqueue v} and {@code dequeue}. A dequeue returns any element, or nil if the queue was
+ * empty.
  *
- * <p>A {@code dequeue} of unknown outcome may have taken any element, and a state that stays one state cannot say which. It need
- * not: such an operation can always wait, and nobody sees that an element is gone except who finds the queue empty. So it counts
- * only right before that, where all that is left has to go and it does not matter who takes which; whatever else comes after one
- * can as well come before it.
+ * <p>An indeterminate dequeue may have removed any element, and a single state cannot say which. That is not needed:
+ * the dequeue can always be delayed, and only a dequeue that finds the queue empty can observe its effect. The model
+ * therefore allows indeterminate dequeues only immediately before such an observation, where they must remove all
+ * remaining elements. Any other operation can be ordered before them.
  */
 final class UnorderedQueue implements QueueModel<UnorderedQueue.Bag> {
     /**
-     * What is in the queue.
+     * The contents of the queue.
      *
-     * @param counts how often each element is there
-     * @param size how many are there in all
-     * @param going how many of them have been taken, nobody knows which; not more than there are
+     * @param counts the multiplicity of each element
+     * @param size the total number of elements
+     * @param going the number of elements removed by indeterminate dequeues; at most {@code size}
      */
     record Bag(PersistentMap counts, int size, int going) {
         private static final Bag EMPTY = new Bag(PersistentMap.EMPTY, 0, 0);
@@ -98,7 +99,7 @@ final class UnorderedQueue implements QueueModel<UnorderedQueue.Bag> {
             return bag.going > 0 ? null : bag.without(taken);
         }
         if (options.nilRead() == NilRead.UNKNOWN) {
-            throw Malformed.value(operation, "to know what it took, or nil to mean that there was nothing", null);
+            throw Malformed.value(operation, "the removed element as its output", null);
         }
         return bag.going == bag.size ? Bag.EMPTY : null;
     }
@@ -114,8 +115,8 @@ final class UnorderedQueue implements QueueModel<UnorderedQueue.Bag> {
         }
         Object taken = operation.output();
         return taken == null
-                ? "it finds nothing, and there is something: " + describe(bag)
-                : "it takes " + Values.print(taken) + ", which is not there";
+                ? "it returns nothing, but the queue holds " + describe(bag)
+                : "it returns " + Values.print(taken) + ", which is not in the queue";
     }
 
     @Override

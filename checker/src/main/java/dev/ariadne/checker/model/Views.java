@@ -6,17 +6,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an object that is made of elements (members, registers, keys, pieces of text) looks to one who sees only some of them. An
- * order that the object allows is, seen so, one that what is left of it allows. Where that has none, the object has none either.
+ * Projects an object onto some of its elements, such as set members, registers, keys or pieces of a string. The
+ * projection of a valid order must be a valid order for the projected model. If a projection is not linearizable, the
+ * whole object therefore is not either.
  */
 public interface Views<S> {
-    /** The elements that {@code operation} names, in what it asks or in what it is told. */
+    /** Returns the elements that occur in an operation's input or output. */
     Collection<?> elements(Operation operation);
 
-    /** The object that is left. */
+    /** Returns the model of the projected object. */
     Model<S> model(Set<?> elements);
 
-    /** What is left of {@code operation}, at the same events; null if that is nothing. Its outcome may be unknown now. */
+    /**
+     * Returns the projected operation, with the same events, or null if nothing remains of it. It may become
+     * indeterminate.
+     */
     @Nullable
     Operation operation(Operation operation, Set<?> elements);
 }

@@ -1,8 +1,9 @@
 /**
- * What systems are meant to do: sequential specifications of one object, as immutable states and a step between them.
+ * Models: sequential specifications of one object, each an immutable state and a step function.
+ * {@link dev.ariadne.checker.model.Models} has the built-in ones.
  *
- * <p>A model of your own implements {@link dev.ariadne.checker.model.Model}: a first state, and what an operation makes of a
- * state, or null where it could not have happened or could not have answered as it did. A stack, say:
+ * <p>To write your own, implement {@link dev.ariadne.checker.model.Model}. Its step function returns the next state, or
+ * null if the operation is impossible or would have returned a different output. For example, a stack:
  *
  * <pre>{@code
  * record Stack(List<Object> initial) implements Model<List<Object>> {
@@ -22,13 +23,13 @@
  * LinearizabilityChecker.check(new Stack(List.of()), history, Limits.steps(1_000_000));
  * }</pre>
  *
- * <p>An operation of unknown outcome, {@code !operation.ok()}, has no answer to agree with; its step is its effect. States are
- * compared by {@code equals} and {@code hashCode}, over and over, and many are kept: make them small, or share what they have in
- * common. Objects with one value each implement {@link dev.ariadne.checker.model.CellModel} instead, which the fast engines
- * understand.
+ * <p>An indeterminate operation, for which {@code operation.ok()} is false, has no output to check, so its step applies
+ * only its effect. The search keeps many states and compares them often with {@code equals} and {@code hashCode}, so
+ * make them small or let them share structure. For an object that holds a single value, implement
+ * {@link dev.ariadne.checker.model.CellModel}, which the fast engines support.
  *
- * <p>Functions have the names that Jepsen and Knossos give them. Where those leave the meaning of an answer open, {@link
- * dev.ariadne.checker.model.ModelOptions} says what it is.
+ * <p>Functions have the same names as in Jepsen and Knossos. Where a response is ambiguous,
+ * {@link dev.ariadne.checker.model.ModelOptions} selects its meaning.
  */
 @NullMarked
 package dev.ariadne.checker.model;

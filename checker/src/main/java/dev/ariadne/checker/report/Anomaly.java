@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What went wrong, for people.
+ * The classification and description of a linearizability violation.
  *
- * @param sentence which operations show it, and how
- * @param named operations outside of the core that the sentence names
+ * @param sentence explains which operations show the violation, and how
+ * @param named the operations outside the core that the sentence mentions
  */
 public record Anomaly(Kind kind, String sentence, List<Operation> named) {
     public Anomaly {
@@ -20,33 +20,33 @@ public record Anomaly(Kind kind, String sentence, List<Operation> named) {
         this(kind, sentence, List.of());
     }
 
-    /** The same, saying that one sees it looking only at these; no others if there are none. */
+    /** Prefixes the sentence with the elements to which the history was projected, if any. */
     Anomaly lookingAt(List<?> elements) {
-        return elements.isEmpty() ? this : new Anomaly(kind, Words.lookingAt(elements) + ": " + sentence, named);
+        return elements.isEmpty() ? this : new Anomaly(kind, Labels.lookingAt(elements) + ": " + sentence, named);
     }
 
-    /** Kinds of anomaly, by what the core looks like. */
+    /** The kinds of anomaly, distinguished by the shape of the core. */
     public enum Kind {
-        /** An answer shows a value that no operation asked to leave. */
+        /** An operation observed a value that no operation writes. */
         VALUE_NEVER_WRITTEN,
-        /** An answer shows a value that only an operation left that reported to have failed. */
+        /** An operation observed a value that only a failed operation writes. */
         FAILED_OPERATION_TOOK_EFFECT,
-        /** An answer shows a value before it was asked to be there. */
+        /** An operation observed a value before its write was invoked. */
         READ_FROM_THE_FUTURE,
-        /** An answer shows a value that had been replaced by one that others saw. */
+        /** An operation observed an old value, and some other operation observed the newer one. */
         STALE_READ,
-        /** An answer shows a value that had been replaced by one that nobody ever saw. */
+        /** An operation observed an old value, and no operation ever observed the newer one. */
         LOST_WRITE,
-        /** Several operations replaced the same value, which was not there as often. */
+        /** A value was replaced more often than it was written. */
         LOST_UPDATE,
-        /** A value was seen, seen replaced, and seen again, though it was left once. */
+        /** A value was written once, but was observed both before and after a different value. */
         DOUBLE_EFFECT,
-        /** An answer that nothing could have led to, whatever happened; of a model whose operations do not just leave values. */
+        /** No selection of the other operations can produce the output. Used for models that are not cells. */
         IMPOSSIBLE_ANSWER,
-        /** Any other. */
+        /** Any other violation. */
         CONTRADICTION;
 
-        /** In words: "stale read". */
+        /** Returns the name for reports, such as "stale read". */
         public String title() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }

@@ -12,7 +12,7 @@ public final class AssertionMessages {
     /** Returns the failure for a history that would pass vacuously. Its cause is the first exception that a client saw. */
     public static AssertionError nothingToCheck(String property, String reason, Recorder recorder) {
         Exception first = recorder.firstException();
-        String detail = first == null ? "" : "\nThe first exception was " + Words.reason(first.toString());
+        String detail = first == null ? "" : "\nThe first exception was " + Labels.reason(first.toString());
         return new AssertionError("Cannot check " + property + ": " + reason + ".\n" + recorder + detail, first);
     }
 

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the kinds of anomaly of a cell apart. Each rule looks at the core, and at who else left or saw a value of it. */
+/** Classifies an anomaly of a cell, from the core and the other operations that wrote or observed its values. */
 final class CellAnomaly {
-    /** In how large a core to look for a double effect. */
+    /** The largest core in which to look for a double effect. */
     private static final int DOUBLE_EFFECT_MAX = 16;
 
     private static final int NAMED_MAX = 5;
 
     private final CellModel model;
 
-    /** All of the object, failed ones and later ones, too. */
+    /** All operations on the object, including failed ones and those after the violation. */
     private final List<Operation> all;
 
     private final Core core;
@@ -38,7 +38,7 @@ final class CellAnomaly {
                 .toList();
     }
 
-    /** The anomaly, or null if it is none of those with a name. */
+    /** Returns the anomaly, or null if it matches none of the named kinds. */
     static @Nullable Anomaly of(CellModel model, List<Operation> all, Core core) {
         CellAnomaly cell = new CellAnomaly(model, all, core);
         Cell seen = model.access(cell.failing).requires();
@@ -52,7 +52,7 @@ final class CellAnomaly {
         };
     }
 
-    /** The failing operation contradicts itself: nothing left its value in time. */
+    /** Classifies a core that consists only of the failing operation: no write supplied its value in time. */
     private @Nullable Anomaly fromNowhere(Cell seen) {
         List<Operation> leaving = leaving(seen);
         if (model.initial().equals(seen)) {
@@ -65,9 +65,9 @@ final class CellAnomaly {
             }
             return new Anomaly(
                     Kind.READ_FROM_THE_FUTURE,
-                    Words.subject(failing) + " saw " + value(seen) + " and ended at event " + failing.deadline()
-                            + ", before " + Words.subject(first) + ", the first to leave " + value(seen)
-                            + ", began at event " + first.invoked().event() + "." + wasThereBefore(seen),
+                    Labels.subject(failing) + " saw " + value(seen) + " and completed at event " + failing.deadline()
+                            + ", but the first write of that value, " + Labels.subject(first)
+                            + ", was not invoked until event " + first.invoked().event() + "." + wasThereBefore(seen),
                     List.of(first));
         }
         for (Operation operation : all) {
@@ -76,24 +76,24 @@ final class CellAnomaly {
                     && seen.equals(model.access(operation).leaves())) {
                 return new Anomaly(
                         Kind.FAILED_OPERATION_TOOK_EFFECT,
-                        Words.subject(failing) + " saw " + value(seen) + ", which only " + Words.subject(operation)
-                                + " would have left, and that failed.",
+                        Labels.subject(failing) + " saw " + value(seen) + ", but the only write of that value, "
+                                + Labels.subject(operation) + ", failed.",
                         List.of(operation));
             }
         }
         return new Anomaly(
                 Kind.VALUE_NEVER_WRITTEN,
-                Words.subject(failing) + " saw " + value(seen) + ", which was never there: no operation leaves it."
+                Labels.subject(failing) + " saw " + value(seen) + ", but no operation writes that value."
                         + otherwiseThere(seen));
     }
 
-    /** Why a value may be there that no operation leaves. */
+    /** Returns a hint at why a value that was never written might have been observed. */
     private String otherwiseThere(Cell seen) {
-        String spelling = Spelling.hint(failing, all);
+        String spelling = TypeMismatch.hint(failing, all);
         return spelling.isEmpty() ? wasThereBefore(seen) : spelling;
     }
 
-    /** What to do if the value was there before anybody recorded; empty if it was replaced since, or the first value was given. */
+    /** Returns a hint to specify the initial value, unless one was specified or had already been overwritten. */
     private String wasThereBefore(Cell seen) {
         boolean known = !model.initial().equals(Cell.NOTHING) || seen.equals(Cell.NOTHING);
         boolean replaced = all.stream()
@@ -102,8 +102,8 @@ final class CellAnomaly {
                         && model.access(operation).leaves() != null);
         return known || replaced
                 ? ""
-                : " If it was there before the recording began, --initial " + value(seen)
-                        + " says so, and --initial unknown that anything may have been.";
+                : " If it was present when recording began, specify the initial state (--initial " + value(seen)
+                        + " or --initial unknown).";
     }
 
     private @Nullable Anomaly twoOperations(Cell seen, Operation other) {
@@ -117,12 +117,12 @@ final class CellAnomaly {
                 || other.deadline() > failing.invoked().event()) {
             return null;
         }
-        String sentence = Words.subject(failing) + ", begun at event "
-                + failing.invoked().event() + ", saw " + value(seen) + ", although " + Words.subject(other)
-                + " had ended before, at event " + other.deadline() + "; nothing could leave " + value(seen)
+        String sentence = Labels.subject(failing) + ", invoked at event "
+                + failing.invoked().event() + ", saw " + value(seen) + ", although " + Labels.subject(other)
+                + " had completed at event " + other.deadline() + ". No operation can have written " + value(seen)
                 + " in between.";
         if (access.leaves() != null && !isSeen(newer, other)) {
-            return new Anomaly(Kind.LOST_WRITE, sentence + " Nobody ever saw " + value(newer) + ".");
+            return new Anomaly(Kind.LOST_WRITE, sentence + " No operation ever saw " + value(newer) + ".");
         }
         return new Anomaly(Kind.STALE_READ, sentence);
     }
@@ -147,10 +147,10 @@ final class CellAnomaly {
                         && showsOther(between, seen)) {
                     return new Anomaly(
                             Kind.DOUBLE_EFFECT,
-                            Words.subject(first) + " saw " + value(seen) + ", "
-                                    + Words.subject(between) + " came after it, and then " + Words.subject(failing)
-                                    + " saw " + value(seen) + " again; but it was left only once, by "
-                                    + Words.subject(writer) + ".",
+                            Labels.subject(first) + " saw " + value(seen) + ", "
+                                    + Labels.subject(between) + " came after it, and then " + Labels.subject(failing)
+                                    + " saw " + value(seen) + " again, but that value was written only once, by "
+                                    + Labels.subject(writer) + ".",
                             List.of(writer));
                 }
             }
@@ -161,17 +161,17 @@ final class CellAnomaly {
     private Anomaly lostUpdate(Cell value) {
         List<Operation> operations = core.operations();
         List<String> names = new ArrayList<>();
-        operations.stream().limit(NAMED_MAX).map(Words::subject).forEach(names::add);
+        operations.stream().limit(NAMED_MAX).map(Labels::subject).forEach(names::add);
         if (operations.size() > NAMED_MAX) {
             names.add(operations.size() - NAMED_MAX + " more");
         }
         return new Anomaly(
                 Kind.LOST_UPDATE,
                 String.join(" and ", names) + " " + (names.size() == 2 ? "both" : "all") + " replaced " + value(value)
-                        + ", which cannot have been there so often.");
+                        + ", but that value was not written often enough.");
     }
 
-    /** Finds {@code value} and leaves another one. */
+    /** Returns whether the operation requires {@code value} and writes a different one. */
     private boolean replaces(Operation operation, Cell value) {
         CellModel.Access access = model.access(operation);
         return value.equals(access.requires()) && access.leaves() != null && !value.equals(access.leaves());
@@ -183,7 +183,7 @@ final class CellAnomaly {
         return shown != null && !shown.equals(value);
     }
 
-    /** Whether anyone found {@code value} after {@code writer} had begun to leave it. */
+    /** Returns whether another operation observed {@code value} after {@code writer} was invoked. */
     private boolean isSeen(Cell value, Operation writer) {
         return all.stream()
                 .anyMatch(operation -> operation.ok()
@@ -192,7 +192,7 @@ final class CellAnomaly {
                         && value.equals(model.access(operation).requires()));
     }
 
-    /** Those that did not fail and leave {@code value}, but for the failing operation. */
+    /** Returns the operations that write {@code value}, except failed ones and the failing operation. */
     private List<Operation> leaving(Cell value) {
         return all.stream()
                 .filter(operation -> operation.outcome() != Outcome.FAIL && !operation.equals(failing))
@@ -202,6 +202,6 @@ final class CellAnomaly {
     }
 
     private String value(Cell cell) {
-        return Words.shorten(Words.clean(model.describe(cell)));
+        return Labels.shorten(Labels.clean(model.describe(cell)));
     }
 }

@@ -8,46 +8,45 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A few operations that contradict each other: why an object's history is not linearizable.
+ * A small set of operations that contradict each other, and thereby prove that an object's history is not linearizable.
  *
- * <p><b>Definition.</b> To <em>relax</em> an operation is to allow that it took no effect. It may still take effect as it is
- * recorded, once, within its interval and with the answer that was seen, so that it is no demand any more, but still an offer: a
- * relaxed write can be what a read saw. A core is a set of operations that answered such that the history in which all others
- * are relaxed is not linearizable; it is minimal if the history is linearizable as soon as any one of the core is relaxed as well.
- * In other words: no selection of the other operations makes, with the core, a linearizable history; and without any one of the
- * core some selection does.
+ * <p><b>Definition.</b> To <em>relax</em> an operation is to make it optional. It may still take effect as recorded:
+ * once, within its interval, and with its recorded output. A relaxed write can therefore still supply the value of a
+ * read. A core is a set of successful operations such that the history is not linearizable when all other operations
+ * are relaxed. The core is minimal if relaxing any one of its own operations as well makes the history linearizable.
  *
- * <p><b>Why it proves the violation.</b> An order that explains the whole history takes each operation that answered, and some
- * of unknown outcome, each within its interval. Read with the core as the demand and the rest as the selection it is an order of the
- * relaxed history. There is none, so there is none for the whole. Operations that answer after the failing event are among the
- * others, too, being open there: the core contradicts itself however they end.
+ * <p><b>Why a core proves the violation.</b> A valid order of the whole history contains every successful operation and
+ * some indeterminate ones, each within its interval. It would also be a valid order of the relaxed history. The relaxed
+ * history has no valid order, so the whole history has none. Operations that complete after the failing event are
+ * relaxed too, so the core is contradictory regardless of their outcomes.
  *
- * <p>Just to leave the others out would not do: take away the write, and any read is of a value never written. To let them happen at
- * any time, any number of times, would give larger cores that say no more: if a thousand writes of 1 have ended before a write of 2, then a
- * read of 1 after it is stale, and the core is this write and this read; which of the thousand it saw is not part of the
- * contradiction. What the core's reads may have seen is told beside it ({@link #suppliers}).
+ * <p>Removing the other operations instead of relaxing them would not work: without its write, every read returns a
+ * value that was never written. Letting them take effect at any time and any number of times would give larger cores
+ * that explain no more. If a thousand writes of 1 complete before a write of 2, a later read of 1 is stale. The core is
+ * that write and that read, and it is irrelevant which write of 1 the read saw. The writes that the core's reads may
+ * have seen are listed separately in {@link #suppliers}.
  *
- * <p><b>Elements.</b> Relaxed operations on an object with much in it lead to more states than can be told apart. Where it is made of
- * elements, the core is therefore one of what is left of the history if one looks at a few elements only ({@link View}): it has no
- * order there, so the whole has none, and with any one of the core relaxed it has one, as far as those elements can tell.
+ * <p><b>Elements.</b> On a large object, relaxed operations produce too many states to enumerate. If the object
+ * consists of elements, the core therefore refers to a projection onto a few of them ({@link View}). The projection has
+ * no valid order, so the whole history has none. Minimality then also refers to the projection.
  *
- * <p><b>Since.</b> Where that is still too much, or the core found is a large one, the operations that had answered up to some event
- * near the end are taken as they are: the core contradicts what the object can have been by then.
+ * <p><b>Since.</b> If there are still too many states, or the core is large, the operations that completed up to some
+ * event near the end are not relaxed. The core then contradicts every state that the object can have had at that event.
  *
- * <p>Relaxing is monotone (what is linearizable stays so), and that makes a minimal core cheap to find: by halves (Junker's
- * QuickXplain, 2004), each question being a search in which few operations are needed. The one that completes at the failing event is in every
- * core: without it the history is linearizable up to there.
+ * <p>Relaxing is monotone: a linearizable history stays linearizable. A minimal core can therefore be found cheaply by
+ * bisection (Junker's QuickXplain, 2004), where each query is a search with few required operations. The operation that
+ * completes at the failing event is in every core, because the history up to that event is linearizable without it.
  *
- * @param elements what to look at to see it; empty if the whole object
- * @param since the event up to which no operation is relaxed that had answered; 0 if the core does not need that
+ * @param elements the elements to which the history was projected, or empty for the whole object
+ * @param since the event up to which no successful operation is relaxed, or 0
  * @param operations the core, in order of invocation
- * @param suppliers for a cell: others that leave a value which the core demands or passes through, in order of invocation. All
- *     operations that are neither in the core nor here cannot matter to it even if they happened at any time and any number of times.
- *     Empty for other models
- * @param failing the one of the core whose completion no order explains
- * @param minimal false if the budget did not suffice to show it; the core is a proof all the same
- * @param rechecked whether all orders of all selections were tried one by one, which is done where there are few
- * @param steps steps taken to find it, by whoever found it: of the model, and events gone through
+ * @param suppliers for a cell, the other operations that write a value that the core requires directly or indirectly,
+ *     in order of invocation; no remaining operation could affect the core, even if it ran at any time and any number
+ *     of times. Empty for other models
+ * @param failing the core's operation whose completion no order explains
+ * @param minimal false if the budget did not suffice to prove minimality; the core still proves the violation
+ * @param rechecked whether the core was verified by brute force, which is done for small histories
+ * @param steps the model steps and events that the search for the core used
  */
 public record Core(
         List<?> elements,
@@ -64,12 +63,12 @@ public record Core(
         suppliers = List.copyOf(suppliers);
     }
 
-    /** A core of an object's {@code operations}, of which the completion at {@code event} is the first that no order explains. */
+    /** Finds a core among an object's operations. {@code event} is the first completion that no order explains. */
     public static <S> Core of(Model<S> model, List<Operation> operations, int event, long stepBudget) {
         return CoreFinder.find(View.of(model, operations, event), stepBudget).unabridged(operations);
     }
 
-    /** This core with its operations as they are in {@code all}, not as they look like. */
+    /** Returns this core with the original operations from {@code all} in place of the projected ones. */
     Core unabridged(List<Operation> all) {
         if (elements.isEmpty()) {
             return this;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A few operations as SVG: processes as rows, events in order to the right, the core in front of what is shown beside it. */
+/** Renders a few operations as SVG, with one row per process and events from left to right. The core is highlighted. */
 final class CoreChart {
     private static final int LEFT = 96;
     private static final int TOP = 26;
@@ -25,13 +25,13 @@ final class CoreChart {
     private static final int WIDTH_MIN = 1080;
     private static final int TAIL = 56;
 
-    /** How many operations are shown: the last ones. */
+    /** The maximum number of operations shown. The latest ones are kept. */
     static final int OPERATIONS_MAX = 40;
 
-    /** Beyond this, arrows would hide more than they show. */
+    /** The largest core that gets arrows. More arrows would obscure the chart. */
     private static final int ARROWS_CORE_MAX = 10;
 
-    /** Around a chart that stands alone. */
+    /** The margin of a standalone chart. */
     private static final int MARGIN = 14;
 
     private static final double CHAR = 7.9;
@@ -55,7 +55,7 @@ final class CoreChart {
         shown.subList(0, Math.max(0, shown.size() - OPERATIONS_MAX)).clear();
     }
 
-    /** The chart; one that stands alone brings its own style. */
+    /** Returns the chart. A standalone chart includes its own style sheet. */
     static String of(List<Operation> core, List<Operation> others, @Nullable Operation failing, boolean standalone) {
         CoreChart chart = new CoreChart(core, others, failing);
         int gap = EVENT_GAP;
@@ -124,7 +124,7 @@ final class CoreChart {
     }
 
     private static String label(Operation operation) {
-        return Words.shorten(Words.label(operation), LABEL_CHARS_MAX).replace("->", "→");
+        return Labels.shorten(Labels.label(operation), LABEL_CHARS_MAX).replace("->", "→");
     }
 
     private static int labelWidth(Operation operation) {
@@ -148,7 +148,7 @@ final class CoreChart {
             add("<line class=\"c-row\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", width, y, y);
             add(
                     "<text class=\"c-process\" x=\"2\" y=\"%d\">process %s</text>",
-                    y + ROW / 2 + 4, Markup.escape(Words.clean(name.client())));
+                    y + ROW / 2 + 4, Markup.escape(Labels.clean(name.client())));
         });
         add("<line class=\"c-row\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", width, bottom, bottom);
         columns.forEach((event, x) ->
@@ -167,7 +167,7 @@ final class CoreChart {
             add("<line class=\"c-limit\" x1=\"%d\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", x, x, TOP - 8, bottom + 4);
             boolean left = x > 250;
             add(
-                    "<text class=\"c-limit-label%s\" x=\"%d\" y=\"%d\">no order from here on</text>",
+                    "<text class=\"c-limit-label%s\" x=\"%d\" y=\"%d\">no valid order from here</text>",
                     left ? " c-end" : "", left ? x + 4 : x - 4, TOP - 13);
         }
         if (core.size() <= ARROWS_CORE_MAX) {
@@ -208,7 +208,7 @@ final class CoreChart {
         add("</g>");
     }
 
-    /** Real time as arrows: from the end of one of the core to the beginning of the next that began after it. */
+    /** Draws the real-time order as arrows, from the completion of each core operation to its immediate successors. */
     private void order() {
         for (Operation before : core) {
             core.stream()
@@ -237,16 +237,16 @@ final class CoreChart {
         add("<path class=\"c-head\" d=\"M%d %dl-7 -4v8z\"/>", toX - 2, toY);
     }
 
-    /** Everything about an operation, a line each. */
+    /** Returns the tooltip for an operation. */
     private static String details(Operation operation) {
         Moment completed = operation.completed();
         String ended = completed == null ? "never completed" : "completed at event " + completed.event();
-        return Words.subject(operation) + "\ninvoked at event "
+        return Labels.subject(operation) + "\ninvoked at event "
                 + operation.invoked().event() + ", " + ended
                 + (operation.ok() ? "" : operation.outcome() == Outcome.FAIL ? " as failed" : ", outcome unknown");
     }
 
-    /** Numbers only, or text that is escaped; never in the words of a locale. */
+    /** Appends a line, independently of the locale. Text arguments must already be escaped. */
     private void add(String format, Object... arguments) {
         out.append(String.format(Locale.ROOT, format, arguments)).append('\n');
     }

@@ -11,41 +11,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a {@link Core} in a view: small ones first, then one of everything by halves.
+ * Finds a {@link Core} in a view. It tries small sets first, and then bisects the set of all operations.
  *
- * <p>A question whose search gives up counts as "linearizable", so that what is found is a core, if perhaps not a minimal one: it was
- * shown to be, or it is all that the verdict is about. A verdict that is shown to be wrong is not explained but refused.
+ * <p>A query that runs out of steps counts as linearizable. The result is therefore always a core, though possibly not
+ * a minimal one: either a query proved it, or it contains all operations that the verdict covers. If a query disproves
+ * the verdict, the finder throws.
  */
 final class CoreFinder<S> {
-    /** How many operations are tried with the failing one, alone and by twos. */
+    /** How many candidates are tried together with the failing operation, singly and in pairs. */
     private static final int ALONE_MAX = 200;
 
     private static final int BY_TWOS_MAX = 24;
 
-    /** What share of the budget a question may cost, and what share the guesses together. */
+    /** Divisors of the budget: for one query, and for all guesses together. */
     private static final int QUESTIONS_MIN = 20;
 
     private static final int GUESSES = 8;
 
-    /** How many completions are looked at where all together are too much, or have only large cores. */
+    /** The numbers of final completions to consider if the whole history is too expensive or has only large cores. */
     private static final List<Integer> WINDOWS = List.of(256, 64, 16, 4);
 
-    /** How many operations one can take in. */
+    /** The largest core that a reader can easily follow. */
     private static final int SMALL = 8;
 
-    /** Coming to the last part may cost so many times what the questions there may, since it is done once. */
+    /** Reaching the final window happens only once, so it may cost this multiple of the queries' budget. */
     private static final int STEPS_TO_BEGIN = 6;
 
-    /** What share of the budget it may cost to prepare for long questions. */
+    /** The divisor of the budget for creating checkpoints for long queries. */
     private static final int DIVIDING = 2;
 
     private final View<S> view;
     private final Model<S> model;
     private final Prefix prefix;
-    private final Relaxed<S> relaxed;
+    private final RelaxedHistory<S> relaxed;
     private final long stepBudget;
 
-    /** The event up to which every answer is a demand: only operations that answered later are looked at. */
+    /** Operations that completed up to this event are always required. Only later ones are candidates for the core. */
     private final int since;
 
     private final BitSet given = new BitSet();
@@ -54,7 +55,7 @@ final class CoreFinder<S> {
         this.view = view;
         this.model = view.model();
         this.prefix = view.prefix();
-        this.relaxed = new Relaxed<>(model, prefix, since, STEPS_TO_BEGIN * stepBudget, stepBudget / DIVIDING);
+        this.relaxed = new RelaxedHistory<>(model, prefix, since, STEPS_TO_BEGIN * stepBudget, stepBudget / DIVIDING);
         this.stepBudget = stepBudget;
         this.since = since;
         prefix.completed().stream()
@@ -62,7 +63,7 @@ final class CoreFinder<S> {
                 .forEach(given::set);
     }
 
-    /** A core in {@code view}: of the whole if one that can be taken in was found there, or else of its last part. */
+    /** Returns a small core of the whole view if one is found, and otherwise a core of its final part. */
     static <S> Core find(View<S> view, long stepBudget) {
         Core whole = new CoreFinder<>(view, stepBudget / 2, 0).core();
         return isSmall(whole) ? whole : ofLastPart(view, stepBudget / 2, whole);
@@ -72,7 +73,10 @@ final class CoreFinder<S> {
         return core.minimal() && core.operations().size() <= SMALL;
     }
 
-    /** A small core of the last part, as long a one as can be; or else the smallest minimal one, or {@code whole}. */
+    /**
+     * Returns a small core of the longest possible final window. Falls back to the smallest minimal core, and then to
+     * {@code whole}.
+     */
     private static <S> Core ofLastPart(View<S> view, long stepBudget, Core whole) {
         Prefix prefix = view.prefix();
         int[] completions = prefix.completed().stream()
@@ -95,19 +99,19 @@ final class CoreFinder<S> {
         List<Integer> candidates = candidates();
         List<Integer> found = few(candidates);
         if (found == null) {
-            found = new Halves<>(this::isCore, () -> spent(1)).few(candidates);
+            found = new QuickXplain<>(this::isCore, () -> spent(1)).few(candidates);
         }
         Verify.verify(
-                order(found) != Relaxed.Order.EXISTS,
+                order(found) != RelaxedHistory.Order.EXISTS,
                 "there is an order up to event %s after all: the verdict is wrong",
                 prefix.operation(prefix.last()).deadline());
         boolean minimal = isMinimal(found);
         BitSet core = set(found);
         core.set(prefix.last());
         BitSet suppliers = model instanceof CellModel ? relaxed.useful(core) : new BitSet();
-        boolean rechecked = BruteCore.isSmall(prefix) && given.isEmpty();
+        boolean rechecked = BruteForceCore.isSmall(prefix) && given.isEmpty();
         if (rechecked) {
-            BruteCore.check(model, prefix, core, minimal);
+            BruteForceCore.check(model, prefix, core, minimal);
         }
         return new Core(
                 view.elements(),
@@ -120,7 +124,10 @@ final class CoreFinder<S> {
                 relaxed.stepsToBegin() + relaxed.steps());
     }
 
-    /** All that may be in a core beside the failing operation: what ended last first, as that is what one looks at first. */
+    /**
+     * Returns the candidates other than the failing operation, latest completion first, because a reader looks there
+     * first.
+     */
     private List<Integer> candidates() {
         BitSet completed = prefix.completed();
         completed.clear(prefix.last());
@@ -131,7 +138,9 @@ final class CoreFinder<S> {
         return candidates;
     }
 
-    /** A core of one, two or three operations, without the failing one; of several of that size one that changes things. Or null. */
+    /**
+     * Looks for a core of up to three operations, preferring writes. Returns it without the failing operation, or null.
+     */
     private @Nullable List<Integer> few(List<Integer> candidates) {
         if (isCore(List.of())) {
             return List.of();
@@ -161,32 +170,37 @@ final class CoreFinder<S> {
         return null;
     }
 
-    /** Whether an order exists as soon as one of {@code found} is relaxed. (It does if the failing operation is.) */
+    /**
+     * Returns whether relaxing any one of {@code found} allows a valid order. Relaxing the failing operation always
+     * does.
+     */
     private boolean isMinimal(List<Integer> found) {
         for (int one : found) {
             List<Integer> rest = new ArrayList<>(found);
             rest.remove((Integer) one);
-            if (order(rest) != Relaxed.Order.EXISTS) {
+            if (order(rest) != RelaxedHistory.Order.EXISTS) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Whether that share of the budget is gone. */
+    /** Returns whether {@code 1 / share} of the budget has been used. */
     private boolean spent(int share) {
         return relaxed.steps() >= stepBudget / share;
     }
 
     private boolean isCore(List<Integer> withFailing) {
-        return order(withFailing) == Relaxed.Order.NONE;
+        return order(withFailing) == RelaxedHistory.Order.NONE;
     }
 
-    private Relaxed.Order order(List<Integer> withFailing) {
+    private RelaxedHistory.Order order(List<Integer> withFailing) {
         BitSet needed = set(withFailing);
         needed.set(prefix.last());
         long left = stepBudget - relaxed.steps();
-        return left <= 0 ? Relaxed.Order.UNKNOWN : relaxed.order(needed, Math.min(left, stepBudget / QUESTIONS_MIN));
+        return left <= 0
+                ? RelaxedHistory.Order.UNKNOWN
+                : relaxed.order(needed, Math.min(left, stepBudget / QUESTIONS_MIN));
     }
 
     private List<Operation> operations(BitSet numbers) {

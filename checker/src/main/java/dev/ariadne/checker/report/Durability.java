@@ -95,12 +95,12 @@ public final class Durability {
         checkArgument(
                 writes.stream().noneMatch(Write::replaces),
                 "Key %s has both writes and appends. Check such a history with Linearizability.assertHolds.",
-                Words.value(writes.get(0).key));
+                Labels.value(writes.get(0).key));
         checkArgument(
                 finalValue == null || finalValue instanceof Collection<?>,
                 "Elements were added to key %s, so its final value must be a collection, not %s",
-                Words.value(writes.get(0).key),
-                Words.value(finalValue));
+                Labels.value(writes.get(0).key),
+                Labels.value(finalValue));
         Set<@Nullable Object> present = elements(finalValue);
         return writes.stream()
                 .filter(write -> write.operation.ok() && !present.contains(write.value))
@@ -168,11 +168,11 @@ public final class Durability {
             message.append("\n  ")
                     .append(describe(write))
                     .append(", acknowledged to client ")
-                    .append(Words.clean(write.operation.client()))
+                    .append(Labels.clean(write.operation.client()))
                     .append(AssertionMessages.completionTime(write.operation));
             if (state != null) {
                 Object found = state.get(write.key);
-                message.append(found == null ? "; the key is absent" : "; the key holds " + Words.value(found));
+                message.append(found == null ? "; the key is absent" : "; the key holds " + Labels.value(found));
             }
         }
         if (lost.size() > SHOWN_MAX) {
@@ -182,7 +182,7 @@ public final class Durability {
     }
 
     private static String describe(Write write) {
-        return Words.value(write.value) + (write.key == null ? "" : " for key " + Words.value(write.key));
+        return Labels.value(write.value) + (write.key == null ? "" : " for key " + Labels.value(write.key));
     }
 
     private static Set<@Nullable Object> elements(@Nullable Object collection) {

@@ -11,54 +11,51 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All that is to be told about an object that is not linearizable. */
-record Finding(Core core, Anomaly anomaly, Horizon horizon, OrderGraph graph, List<Operation> cast) {
-    /** How many suppliers are shown with the core. */
+/** The explanation of one object that is not linearizable. */
+record Finding(Core core, Anomaly anomaly, PossibleStates possibleStates, OrderGraph graph, List<Operation> related) {
+    /** The maximum number of suppliers shown with the core. */
     private static final int SUPPLIERS_MAX = 2;
 
     Finding {
-        cast = List.copyOf(cast);
+        related = List.copyOf(related);
     }
 
-    /**
-     * What is found about an object's {@code operations}, of which the completion at {@code event} is the first that no order
-     * explains.
-     */
+    /** Explains an object's operations. {@code event} is the first completion that no order explains. */
     static <S> Finding of(Model<S> model, List<Operation> operations, int event, long stepBudget) {
         View<S> view = View.of(model, operations, event);
         Prefix prefix = view.prefix();
         Core seen = CoreFinder.find(view, stepBudget);
-        Horizon horizon = Horizon.of(view.model(), prefix);
+        PossibleStates possibleStates = PossibleStates.of(view.model(), prefix);
         Anomaly anomaly = model instanceof CellModel cells ? CellAnomaly.of(cells, operations, seen) : null;
         if (anomaly == null) {
-            anomaly = new AnyAnomaly<>(view.model(), view.operations(), seen, horizon)
+            anomaly = new GenericAnomaly<>(view.model(), view.operations(), seen, possibleStates)
                     .anomaly()
                     .lookingAt(view.elements());
         }
-        List<Operation> cast = cast(model, seen, anomaly);
-        OrderGraph graph = OrderGraph.of(view.model(), prefix, seen, cast, horizon);
-        return new Finding(seen.unabridged(operations), anomaly, horizon, graph, cast);
+        List<Operation> related = related(model, seen, anomaly);
+        OrderGraph graph = OrderGraph.of(view.model(), prefix, seen, related, possibleStates);
+        return new Finding(seen.unabridged(operations), anomaly, possibleStates, graph, related);
     }
 
     /**
-     * What is shown beside the core: what the sentence names, and of a cell what directly leaves a value that the core asks for,
-     * the nearest to the failing operation first.
+     * Returns the operations to show in addition to the core: those that the anomaly's sentence mentions and, for a
+     * cell, the latest writes of values that the core requires.
      */
-    private static List<Operation> cast(Model<?> model, Core core, Anomaly anomaly) {
-        List<Operation> cast = new ArrayList<>(anomaly.named());
-        cast.removeAll(core.operations());
+    private static List<Operation> related(Model<?> model, Core core, Anomaly anomaly) {
+        List<Operation> related = new ArrayList<>(anomaly.named());
+        related.removeAll(core.operations());
         if (model instanceof CellModel cells) {
             Set<@Nullable Cell> asked = new LinkedHashSet<>();
             core.operations()
                     .forEach(operation -> asked.add(cells.access(operation).requires()));
             core.suppliers().stream()
-                    .filter(operation -> !cast.contains(operation))
+                    .filter(operation -> !related.contains(operation))
                     .filter(operation -> asked.contains(cells.access(operation).leaves()))
                     .sorted(Comparator.comparingInt(
                             operation -> -operation.invoked().event()))
-                    .limit(Math.max(0, SUPPLIERS_MAX - cast.size()))
-                    .forEach(cast::add);
+                    .limit(Math.max(0, SUPPLIERS_MAX - related.size()))
+                    .forEach(related::add);
         }
-        return cast;
+        return related;
     }
 }

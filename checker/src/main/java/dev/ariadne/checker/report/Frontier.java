@@ -14,23 +14,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All configurations that orders of the operations so far can lead to, taken from event to event: Lowe's just-in-time search
- * (2016, §5) with operations that may be left out. A configuration is a state, and which of the open operations are taken.
+ * Tracks every configuration that a valid order of the operations so far can reach, event by event. This is Lowe's
+ * just-in-time search (2016, §5), extended with optional operations. A configuration is a state and the set of open
+ * operations that have been linearized ("taken").
  *
- * <p><em>Needed</em> operations take effect between invocation and completion. The <em>others</em> do so or not at all. Nothing
- * is taken before a completion demands it: between two completions all that happens can as well happen just before the second,
- * and what follows the completing operation there, before the next. What completes as another without having been taken is left
- * out; so before it goes, every order that ends with it is tried.
+ * <p><em>Needed</em> operations take effect between their invocation and their completion. Optional operations do so or
+ * have no effect. No operation is taken until a completion forces it: anything between two completions can equally
+ * happen just before the second, and anything that follows the completing operation can wait for the next completion.
+ * An optional operation that completes without being taken is dropped, so every order that ends with it is tried first.
  *
- * <p>Of two configurations only one is kept if the other can do no more than it: same state, same needed operations taken, fewer
- * others; a needed operation that changes nothing is taken as soon as the model allows it.
+ * <p>A configuration is discarded if another one dominates it, which means that the other has the same state, the same
+ * needed operations taken, and fewer optional ones. A needed read-only operation is taken as soon as the model allows
+ * it.
  */
 final class Frontier<S> {
-    /** A state and the slots of open operations that are taken. */
+    /** A state, and the slots of the open operations that have been taken. */
     static final class Configuration<S> {
         final S state;
 
-        /** One bit per slot. Never changed once others see it. */
+        /** One bit per slot. Immutable once the configuration is shared. */
         private final long[] taken;
 
         Configuration(S state, long[] taken) {
@@ -43,25 +45,27 @@ final class Frontier<S> {
         }
     }
 
-    /** How many comparisons of sets cost about as much as a step of the model. */
+    /** The number of set comparisons that cost about as much as one model step. */
     private static final int COMPARISONS_PER_STEP = 8;
 
     private final Model<S> model;
     private final long stepBudget;
 
-    /** By slot; null where free. A slot is taken again after its operation's completion. */
+    /** The open operation in each slot, or null. A slot is reused after its operation completes. */
     private final List<@Nullable Operation> open = new ArrayList<>();
 
-    /** By slot: an equal operation of unknown outcome, invoked before, that goes first; -1 if there is none. */
+    /** For each slot, an equal indeterminate operation that was invoked earlier and must be taken first, or -1. */
     private final List<Integer> elder = new ArrayList<>();
 
-    /** By what they ask for, the slot of the youngest operation of unknown outcome. They never complete. */
+    /** The slot of the latest indeterminate operation for each request. Such operations never complete. */
     private final Map<List<@Nullable Object>, Integer> youngest = new LinkedHashMap<>();
 
     private final BitSet needed = new BitSet();
     private final BitSet readOnly = new BitSet();
 
-    /** By state, the sets of taken slots, none of which makes another superfluous. Never changed once it is here. */
+    /**
+     * For each state, the sets of taken slots, none of which dominates another. The map is replaced, never modified.
+     */
     private Map<S, List<long[]>> configurations = new LinkedHashMap<>();
 
     private long steps;
@@ -72,7 +76,7 @@ final class Frontier<S> {
         configurations.put(model.initial(), new ArrayList<>(List.of(new long[1])));
     }
 
-    /** One that goes on from where this is, for as many steps of its own. */
+    /** Returns a copy that continues from the current configurations with its own step budget. */
     Frontier<S> fork(long ownStepBudget) {
         Frontier<S> fork = new Frontier<>(model, ownStepBudget);
         fork.open.addAll(open);
@@ -84,22 +88,22 @@ final class Frontier<S> {
         return fork;
     }
 
-    /** The open operation in that slot is not needed after all. */
+    /** Makes the open operation in a slot optional. */
     void relax(int slot) {
         needed.clear(slot);
     }
 
-    /** Steps taken so far: of the model, and invocations and completions. */
+    /** Returns the steps used so far, counting model steps, invocations and completions. */
     long steps() {
         return steps;
     }
 
-    /** True if the budget did not suffice: the configurations are no longer all. */
+    /** Returns whether the budget ran out, in which case the set of configurations is incomplete. */
     boolean gaveUp() {
         return steps > stepBudget;
     }
 
-    /** True if no order explains what was needed. */
+    /** Returns whether no order explains the needed operations. */
     boolean isEmpty() {
         return configurations.isEmpty();
     }
@@ -108,18 +112,18 @@ final class Frontier<S> {
         return list(configurations);
     }
 
-    /** The open operation in that slot; null if it is free. */
+    /** Returns the open operation in a slot, or null if the slot is free. */
     @Nullable
     Operation open(int slot) {
         return open.get(slot);
     }
 
-    /** How many slots there are, free ones included. */
+    /** Returns the number of slots, including free ones. */
     int slots() {
         return open.size();
     }
 
-    /** Invokes {@code operation}, and says in which slot it is. */
+    /** Invokes an operation and returns its slot. */
     int invoke(Operation operation, boolean isNeeded) {
         int slot = open.indexOf(null);
         if (slot < 0) {
@@ -142,13 +146,16 @@ final class Frontier<S> {
         return slot;
     }
 
-    /** The slot of the youngest open operation of unknown outcome that asks for the same, or -1; from now on {@code slot} is that. */
+    /**
+     * Registers {@code slot} as the latest indeterminate operation with this request. Returns the previous one's slot,
+     * or -1.
+     */
     private int succeedTwin(Operation operation, int slot) {
         Integer twin = youngest.put(Arrays.asList(operation.key(), operation.function(), operation.input()), slot);
         return twin == null ? -1 : twin;
     }
 
-    /** Completes the operation in {@code slot}. Without effect once the budget is spent. */
+    /** Completes the operation in {@code slot}. The result is meaningless once the budget has run out. */
     void complete(int slot) {
         steps++;
         Map<S, List<long[]>> after = new LinkedHashMap<>();
@@ -177,13 +184,13 @@ final class Frontier<S> {
         open.set(slot, null);
     }
 
-    /** Where one more open operation leads. */
+    /** Returns the configurations reached by taking one more open operation. */
     private List<Configuration<S>> successors(Configuration<S> from) {
         List<Configuration<S>> successors = new ArrayList<>();
         steps += open.size() / COMPARISONS_PER_STEP;
         for (int slot = 0; slot < open.size(); slot++) {
             if (open.get(slot) == null || from.has(slot) || readOnly.get(slot)) {
-                continue; // one that changes nothing was taken when it could be
+                continue; // a read-only operation was already taken when it became possible
             }
             int first = elder.get(slot);
             if (first < 0 || from.has(first)) {
@@ -196,7 +203,10 @@ final class Frontier<S> {
         return successors;
     }
 
-    /** {@code from} with one more operation taken; null if the model refuses it, or it is no use. */
+    /**
+     * Returns {@code from} with one more operation taken, or null if the model rejects it or it is optional and has no
+     * effect.
+     */
     @Nullable
     Configuration<S> take(Configuration<S> from, int slot) {
         Operation operation = Objects.requireNonNull(open.get(slot));
@@ -210,7 +220,7 @@ final class Frontier<S> {
         return settle(new Configuration<>(next, taken));
     }
 
-    /** Takes the needed operations that change nothing and are allowed. */
+    /** Takes every needed read-only operation that the model allows. */
     private Configuration<S> settle(Configuration<S> from) {
         long[] taken = Arrays.copyOf(from.taken, open.size() / Long.SIZE + 1);
         Configuration<S> settled = new Configuration<>(from.state, taken);
@@ -226,7 +236,7 @@ final class Frontier<S> {
         return settled;
     }
 
-    /** All states that the object can be in now, open operations taken or not; at most {@code max} of them. */
+    /** Returns up to {@code max} states that the object can be in now, with any of the open operations taken. */
     List<S> states(int max) {
         Map<S, List<long[]>> seen = new LinkedHashMap<>();
         Deque<Configuration<S>> work = new ArrayDeque<>();
@@ -246,11 +256,14 @@ final class Frontier<S> {
 
     private Configuration<S> without(Configuration<S> from, int slot) {
         long[] taken = from.taken.clone();
-        taken[slot / Long.SIZE] &= ~(1L << slot); // which has(slot)
+        taken[slot / Long.SIZE] &= ~(1L << slot); // the word exists, because from.has(slot)
         return new Configuration<>(from.state, taken);
     }
 
-    /** Adds it unless one there can do as much; removes those that can do no more. */
+    /**
+     * Adds a configuration unless it is dominated, and removes the ones that it dominates. Returns whether it was
+     * added.
+     */
     private boolean add(Map<S, List<long[]>> into, Configuration<S> added) {
         List<long[]> same = into.computeIfAbsent(added.state, unused -> new ArrayList<>());
         steps += same.size() / COMPARISONS_PER_STEP;

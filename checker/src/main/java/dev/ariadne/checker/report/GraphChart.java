@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** An {@link OrderGraph} as SVG: one more operation is one column further to the right; where none is left it says why. */
+/**
+ * Renders an {@link OrderGraph} as SVG. Each operation advances one column, and dead ends show why they cannot
+ * continue.
+ */
 final class GraphChart {
     private static final double CHAR = 7.4;
     private static final double SMALL_CHAR = 6.6;
@@ -62,7 +65,7 @@ final class GraphChart {
         }
     }
 
-    /** Where the middle of what leads to the node is. */
+    /** Returns the mean vertical position of a node's predecessors. */
     private double wish(int node) {
         return graph.edges().stream()
                 .filter(edge -> edge.to() == node)
@@ -71,12 +74,12 @@ final class GraphChart {
                 .orElse(14);
     }
 
-    /** Room for the reasons of a layer that others follow. */
+    /** Returns the width needed for a layer's reasons. */
     private int reasonsRoom(List<Integer> layer) {
         return layer.stream().mapToInt(this::reasonsWidth).max().orElse(0);
     }
 
-    /** Room for the labels of the edges that leave a layer. */
+    /** Returns the width needed for the labels of a layer's outgoing edges. */
     private int edgeRoom(List<Integer> layer) {
         return 60
                 + graph.edges().stream()
@@ -87,7 +90,7 @@ final class GraphChart {
     }
 
     private static String label(OrderGraph.Edge edge) {
-        return Words.shorten(Words.label(edge.operation()), LABEL_CHARS_MAX).replace("->", "→");
+        return Labels.shorten(Labels.label(edge.operation()), LABEL_CHARS_MAX).replace("->", "→");
     }
 
     private int nodeWidth(int node) {
@@ -95,7 +98,7 @@ final class GraphChart {
     }
 
     private String state(int node) {
-        return Words.shorten(graph.nodes().get(node).state(), LABEL_CHARS_MAX);
+        return Labels.shorten(graph.nodes().get(node).state(), LABEL_CHARS_MAX);
     }
 
     private int reasonsWidth(int node) {
@@ -110,8 +113,8 @@ final class GraphChart {
         List<String> reasons = new ArrayList<>();
         for (OrderGraph.Refusal refusal : refused.subList(0, Math.min(REASONS_MAX, refused.size()))) {
             reasons.add("✕ "
-                    + Words.shorten(Words.label(refusal.operation()), LABEL_CHARS_MAX)
-                            .replace("->", "→") + ": " + Words.shorten(refusal.reason(), 44));
+                    + Labels.shorten(Labels.label(refusal.operation()), LABEL_CHARS_MAX)
+                            .replace("->", "→") + ": " + Labels.shorten(refusal.reason(), 44));
         }
         if (refused.size() > REASONS_MAX) {
             reasons.add("✕ and " + (refused.size() - REASONS_MAX) + " more");
@@ -122,7 +125,7 @@ final class GraphChart {
     private void draw() {
         add(
                 "<svg class=\"chart\" xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
-                        + " role=\"img\" aria-label=\"All orders as far as the model allows them\">",
+                        + " role=\"img\" aria-label=\"All partial orders that the model allows\">",
                 width, height, width, height);
         graph.edges().forEach(this::edge);
         for (int node = 0; node < x.length; node++) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints maps, lists, arrays of int or long, strings, numbers, booleans and null as JSON. What it prints is ASCII and has no
- * {@code <}, {@code >} or {@code &}, so that it can stand in a script element whatever the strings hold.
+ * Prints maps, lists, int and long arrays, strings, numbers, booleans and null as JSON. The output is ASCII and
+ * contains no {@code <}, {@code >} or {@code &}, so it is safe inside a script element.
  */
 final class Json {
     private final StringBuilder out = new StringBuilder();

@@ -37,9 +37,9 @@ public final class Linearizability {
         if (verdict.isLinearizable()) {
             return;
         }
-        String subject = "The history" + (verdict.key() == null ? "" : " of key " + Words.value(verdict.key()));
+        String subject = "The history" + (verdict.key() == null ? "" : " of key " + Labels.value(verdict.key()));
         if (verdict.answer() == Answer.UNKNOWN) {
-            throw new AssertionError(subject + " could not be checked for linearizability: the search needs "
+            throw new AssertionError(subject + " could not be checked for linearizability within the step budget: "
                     + verdict.reason() + ".\n" + recorder
                     + "\nWrite unique values, use more keys or fewer clients, or pass a larger Limits.steps(...).");
         }
@@ -51,7 +51,7 @@ public final class Linearizability {
                 .map(text -> "the operation completed" + text + "\n")
                 .findFirst()
                 .orElse("");
-        throw new AssertionError(subject + " is not linearizable: "
-                + explanation.replaceFirst(": ", ".\n") + time + recorder);
+        throw new AssertionError(
+                subject + " is not linearizable: " + explanation.replaceFirst(": ", ".\n") + time + recorder);
     }
 }

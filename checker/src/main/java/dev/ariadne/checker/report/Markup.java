@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Text for HTML and SVG, and the parts of a page that are files of ours. */
+/** Escapes text for HTML and SVG, and loads the page's resources. */
 final class Markup {
     private Markup() {}
 
-    /** {@code text} as content or as a quoted attribute; characters that XML has no place for, as their numbers. */
+    /** Escapes text for element content or a quoted attribute. Characters that XML forbids become Unicode escapes. */
     static String escape(String text) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -38,7 +38,7 @@ final class Markup {
         return out.toString();
     }
 
-    /** The resource of that name beside this class. */
+    /** Returns the content of a resource in this package. */
     static String resource(String name) {
         try (InputStream in = Markup.class.getResourceAsStream(name)) {
             if (in == null) {

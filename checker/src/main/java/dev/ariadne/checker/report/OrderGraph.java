@@ -14,32 +14,34 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All orders as far as the model allows them, as one graph: an edge is one more operation; a node is a state and what can still
- * follow. Two beginnings of which the same can follow are one node.
+ * A graph of all partial orders that the model allows. An edge applies one operation. A node is a state and the set of
+ * operations that can still follow, so equivalent prefixes share a node.
  *
- * <p>Where few operations matter to the core, they are all the graph shows, from the first state on: the core itself, and of a
- * cell what leaves a value that the core asks for. Otherwise it shows the end of the whole history, from all that was
- * possible a few completions before the failing one. If that is too much, it shows the core with the nearest of the others, and
- * counts those that it leaves out; of a large core it then shows nothing.
+ * <p>If few operations are relevant to the core, the graph starts at the initial state and shows only those: the core
+ * and, for a cell, the writes of the values that it requires. Otherwise it shows the end of the whole history, starting
+ * from every configuration that was possible a few completions before the failing one. If that is too large, it shows
+ * the core with the nearest other operations and counts the omitted ones. For a large core it is then empty.
  *
- * @param nodes the first are the beginnings
- * @param operations how many take part
- * @param since the completion after which the graph begins; 0 if it begins with the first state
- * @param omitted how many more might have happened beside the core
- * @param complete false if there are more nodes than are shown
+ * @param nodes the nodes, with the start nodes first
+ * @param operations the number of operations in the graph
+ * @param since the completion after which the graph starts, or 0 if it starts at the initial state
+ * @param omitted the number of omitted operations that may also have taken effect
+ * @param complete false if some nodes are not shown
  */
 record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since, int omitted, boolean complete) {
     private static final int NODES_MAX = 60;
     private static final int OPERATIONS_MAX = 7;
     private static final int CORE_MAX = 20;
 
-    /** How many completions before the failing one the end of a history begins. */
+    /** The maximum number of completions that the graph shows at the end of a history. */
     private static final int COMPLETIONS_MAX = 3;
 
     /**
-     * @param depth the most operations that lead here
+     * A state in the graph.
+     *
+     * @param depth the length of the longest path to this node
      * @param maximal whether no operation can follow
-     * @param refused operations of the core that real time allows next and the model does not, each with its reason
+     * @param refused the core's operations that real time allows next but the model rejects, with the reasons
      */
     record Node(String state, int depth, boolean maximal, List<Refusal> refused) {
         Node {
@@ -47,10 +49,10 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         }
     }
 
-    /** An operation that the model does not allow in a state. */
+    /** An operation that the model rejects in some state. */
     record Refusal(Operation operation, String reason) {}
 
-    /** Indices of nodes, and what leads from the one to the other. */
+    /** An operation that leads from one node index to another. */
     record Edge(int from, int to, Operation operation) {}
 
     OrderGraph {
@@ -58,11 +60,12 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         edges = List.copyOf(edges);
     }
 
-    static <S> OrderGraph of(Model<S> model, Prefix prefix, Core core, List<Operation> cast, Horizon horizon) {
+    static <S> OrderGraph of(
+            Model<S> model, Prefix prefix, Core core, List<Operation> related, PossibleStates possibleStates) {
         OrderGraph aroundCore = core.operations().size() > CORE_MAX
                 ? new OrderGraph(List.of(), List.of(), core.operations().size(), 0, 0, false)
-                : aroundCore(model, prefix, core, cast);
-        if ((aroundCore.complete && aroundCore.omitted == 0) || !horizon.complete()) {
+                : aroundCore(model, prefix, core, related);
+        if ((aroundCore.complete && aroundCore.omitted == 0) || !possibleStates.complete()) {
             return aroundCore;
         }
         for (int completions = COMPLETIONS_MAX; completions > 0; completions--) {
@@ -74,8 +77,8 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         return aroundCore;
     }
 
-    private static <S> OrderGraph aroundCore(Model<S> model, Prefix prefix, Core core, List<Operation> cast) {
-        Set<Operation> offered = new LinkedHashSet<>(cast);
+    private static <S> OrderGraph aroundCore(Model<S> model, Prefix prefix, Core core, List<Operation> related) {
+        Set<Operation> offered = new LinkedHashSet<>(related);
         offered.removeIf(operation -> operation.outcome() == Outcome.FAIL);
         if (model instanceof CellModel) {
             offered.addAll(Lists.reverse(core.suppliers()));
@@ -98,7 +101,10 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         return walk.walk(0, offered.size() - room);
     }
 
-    /** From all that is possible so many completions before the failing one, which {@link Horizon} could follow. */
+    /**
+     * Builds the graph of the last {@code completions} completions. {@link PossibleStates} must have been able to track the
+     * states that far.
+     */
     private static <S> OrderGraph end(Model<S> model, Prefix prefix, int completions) {
         Frontier<S> frontier = new Frontier<>(model, Long.MAX_VALUE);
         BitSet needed = prefix.completed();
@@ -123,7 +129,7 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         return new End<>(model, prefix, frontier, needed, since).graph();
     }
 
-    /** What is still to come after a completion. */
+    /** The part of the history after a given completion. */
     private static final class End<S> {
         private final Frontier<S> frontier;
         private final int since;
@@ -164,13 +170,13 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
         }
     }
 
-    /** A state, and which operations are still to come or may come. */
+    /** A state, and the operations that must or may still follow. */
     private record Place<S>(S state, BitSet left) {}
 
     private static final class Walk<S> {
         private final Model<S> model;
 
-        /** The core first. */
+        /** The operations, with the core first. */
         private final List<Operation> operations;
 
         private final int core;
@@ -208,7 +214,7 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
             return places.size() - 1;
         }
 
-        /** Goes on from a place with all that can come next; what cannot is returned. */
+        /** Adds an edge for every operation that can follow a node, and returns the rejected operations. */
         private List<Refusal> visit(int number, Place<S> place) {
             List<Refusal> refusals = new ArrayList<>();
             for (int next = place.left.nextSetBit(0); next >= 0; next = place.left.nextSetBit(next + 1)) {
@@ -223,13 +229,13 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
                         edges.add(new Edge(number, to, operation));
                     }
                 } else if (after == null && next < core) {
-                    refusals.add(new Refusal(operation, Words.reason(model.explain(place.state, operation))));
+                    refusals.add(new Refusal(operation, Labels.reason(model.explain(place.state, operation))));
                 }
             }
             return refusals;
         }
 
-        /** Whether one of the core that has not happened had ended when {@code operation} began. */
+        /** Returns whether a pending core operation completed before {@code operation} was invoked. */
         private boolean mustWait(Place<S> place, Operation operation) {
             return place.left.stream()
                     .filter(each -> each < core)
@@ -237,7 +243,9 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
                             < operation.invoked().event());
         }
 
-        /** What is left after {@code next}: no longer itself, nor what had ended when it began. */
+        /**
+         * Returns the operations that remain after {@code next}, excluding those that completed before it was invoked.
+         */
         private BitSet left(Place<S> place, int next) {
             BitSet left = new BitSet();
             place.left.stream()
@@ -259,7 +267,7 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
             }
             List<Node> nodes = new ArrayList<>();
             for (int number = 0; number < places.size(); number++) {
-                String state = Words.shorten(Words.clean(model.describe(places.get(number).state)));
+                String state = Labels.shorten(Labels.clean(model.describe(places.get(number).state)));
                 nodes.add(new Node(state, depth[number], !goesOn.get(number), refused.get(number)));
             }
             return nodes;

@@ -10,37 +10,39 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Verifies the order that a search gives for a linearizable object: the definition, read aloud. Shares nothing with any search, so
- * that whoever trusts these lines need not trust those.
+ * Verifies an order that a search returned, directly against the definition of linearizability. It shares no code with
+ * any search, so a "linearizable" verdict depends only on this class.
  */
 public final class OrderVerifier {
     private OrderVerifier() {}
 
-    /** What is wrong with {@code order} as an explanation of one object's {@code operations}; empty if nothing is. */
+    /**
+     * Returns why {@code order} is not a valid linearization of one object's operations, or an empty string if it is.
+     */
     public static <S> String objection(Model<S> model, List<Operation> operations, List<Operation> order) {
         Map<Integer, Operation> known = new LinkedHashMap<>();
         operations.forEach(operation -> known.put(operation.invoked().event(), operation));
         Set<Integer> happened = new LinkedHashSet<>();
         S state = model.initial();
-        int latest = -1; // invocation of all that is ordered so far
+        int latest = -1; // the latest invocation among the operations ordered so far
         for (Operation next : order) {
             int invoked = next.invoked().event();
             if (!next.equals(known.get(invoked)) || next.outcome() == Outcome.FAIL || !happened.add(invoked)) {
-                return Words.operation(next) + " is foreign, failed or there twice";
+                return Labels.operation(next) + " is not in the history, failed or occurs twice";
             }
             if (next.deadline() < latest) {
-                return Words.operation(next) + " comes after an operation that began when it had ended";
+                return Labels.operation(next) + " comes after an operation that was invoked after it completed";
             }
             latest = Math.max(latest, invoked);
             S after = model.step(state, next);
             if (after == null) {
-                return Words.operation(next) + ": " + model.explain(state, next);
+                return Labels.operation(next) + ": " + model.explain(state, next);
             }
             state = after;
         }
         for (Operation operation : operations) {
             if (operation.ok() && !happened.contains(operation.invoked().event())) {
-                return Words.operation(operation) + " is missing";
+                return Labels.operation(operation) + " is missing";
             }
         }
         return "";

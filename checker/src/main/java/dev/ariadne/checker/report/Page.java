@@ -5,14 +5,14 @@ import dev.ariadne.checker.search.Answer;
 import java.util.List;
 import java.util.Locale;
 
-/** A report as one HTML file: what fails first and explained, then the whole history in time. */
+/** Renders a report as one HTML file, with the explained failures first and then a timeline of the whole history. */
 final class Page {
-    /** How many operations the chart of a history shows that has no core. */
+    /** The number of operations in the chart of a history without a core. */
     private static final int BEGINNING = 24;
 
     private static final int PARTS_MAX = 300;
 
-    /** How many operations can be moved about in at ease. */
+    /** The most operations that the timeline can scroll smoothly. */
     private static final int TIMELINE_MAX = 250_000;
 
     private final Report report;
@@ -27,7 +27,7 @@ final class Page {
             Finding finding = part.finding();
             if (finding != null) {
                 Core core = finding.core();
-                return CoreChart.of(core.operations(), finding.cast(), core.failing(), true);
+                return CoreChart.of(core.operations(), finding.related(), core.failing(), true);
             }
         }
         List<Operation> all = report.history.operations();
@@ -68,12 +68,12 @@ final class Page {
         <canvas id="map" height="44"></canvas>
         <div id="view"><canvas id="rows" tabindex="0" role="img" aria-label="All operations over time"></canvas></div>
         <div id="tip" hidden></div>
-        <p class="legend"><span class="bad"><i class="l-core"></i>core<i class="l-failing"></i>first impossible completion</span><i class="l-change"></i>changes<i class="l-read"></i>only looks<i class="l-unknown"></i>outcome unknown: open to the end<i class="l-failed"></i>failed<span class="good"><i class="l-point"></i>takes effect</span></p>
-        <p class="keys"><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <span class="bad"><kbd>c</kbd> core <kbd>n</kbd><kbd>p</kbd> next, previous of the core</span> <kbd>r</kbd> order or real time <kbd>k</kbd> next key</p>
+        <p class="legend"><span class="bad"><i class="l-core"></i>core<i class="l-failing"></i>first impossible completion</span><i class="l-change"></i>writes<i class="l-read"></i>reads<i class="l-unknown"></i>indeterminate<i class="l-failed"></i>failed<span class="good"><i class="l-point"></i>takes effect</span></p>
+        <p class="keys"><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <span class="bad"><kbd>c</kbd> core <kbd>n</kbd><kbd>p</kbd> next, previous core operation</span> <kbd>r</kbd> order or real time <kbd>k</kbd> next key</p>
         </section>
         """;
 
-    /** How many objects the page tells one by one. */
+    /** Returns the number of objects that the page lists individually. */
     private int told() {
         return Math.min(PARTS_MAX, report.parts.size());
     }
@@ -106,7 +106,7 @@ final class Page {
         return String.format(Locale.ROOT, "%,d", number) + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** One button for each object, those that fail first. */
+    /** Adds one button per object, with failing objects first. */
     private void keys() {
         if (report.parts.size() < 2) {
             return;
@@ -145,12 +145,12 @@ final class Page {
         Answer answer = part.verdict().answer();
         String sentence = switch (answer) {
             case LINEARIZABLE ->
-                "There is an order of all operations that the model and real time allow."
+                "All operations have an order that both the model and real time allow."
                         + (part.verdict().order().isEmpty()
                                 ? ""
-                                : " Each mark below is where an operation takes effect in it.");
+                                : " The marks below show where each operation takes effect.");
             case UNKNOWN ->
-                "The search gave up: " + part.verdict().reason() + ". All is well before event "
+                "The search gave up: " + part.verdict().reason() + ". No violation exists before event "
                         + part.verdict().event().orElse(0) + ".";
             case NOT_LINEARIZABLE ->
                 "No order explains the completion at event "
@@ -173,59 +173,61 @@ final class Page {
         out.append("<section><div class=\"bar\"><h2>The core</h2><span>")
                 .append(Markup.escape(Report.coreInWords(core)))
                 .append("</span></div>\n<div class=\"scroll end\">")
-                .append(CoreChart.of(core.operations(), finding.cast(), core.failing(), false))
+                .append(CoreChart.of(core.operations(), finding.related(), core.failing(), false))
                 .append("</div>\n"
                         + "<p class=\"legend\"><i class=\"l-core\"></i>core<i class=\"l-failing\"></i>first"
                         + " impossible completion, event ")
                 .append(core.failing().deadline());
-        if (!finding.cast().isEmpty()) {
-            out.append(
-                    "<i class=\"l-other\"></i>could have left a value that is asked for, but not when it was needed");
+        if (!finding.related().isEmpty()) {
+            out.append("<i class=\"l-other\"></i>writes a required value, but not at the required time");
         }
-        int earlier = core.operations().size() + finding.cast().size() - CoreChart.OPERATIONS_MAX;
+        int earlier = core.operations().size() + finding.related().size() - CoreChart.OPERATIONS_MAX;
         if (earlier > 0) {
             out.append("; ").append(earlier).append(" earlier operations are not shown");
         }
         int hidden = core.suppliers().size()
-                - (int) finding.cast().stream()
+                - (int) finding.related().stream()
                         .filter(core.suppliers()::contains)
                         .count();
         if (hidden > 0) {
             out.append(" (and ").append(hidden).append(" more)");
         }
         out.append("</p></section>\n");
-        horizon(finding.horizon());
+        possibleStates(finding.possibleStates());
         graph(finding.graph());
     }
 
-    private void horizon(Horizon horizon) {
-        if (horizon.columns().isEmpty()) {
-            out.append("<section><div class=\"bar\"><h2>Possible states</h2><span>too many to follow"
-                    + " here</span></div></section>\n");
+    private void possibleStates(PossibleStates possibleStates) {
+        if (possibleStates.columns().isEmpty()) {
+            out.append(
+                    "<section><div class=\"bar\"><h2>Possible states</h2><span>too many to track</span></div></section>\n");
             return;
         }
         out.append("<section><div class=\"bar\"><h2>Possible states</h2><span>after each completion")
-                .append(horizon.earlier() == 0 ? "" : "; " + count(horizon.earlier(), "earlier one") + " not shown")
-                .append(horizon.complete() ? "" : "; the search for them gave up here")
+                .append(
+                        possibleStates.earlier() == 0
+                                ? ""
+                                : "; " + count(possibleStates.earlier(), "earlier one") + " not shown")
+                .append(possibleStates.complete() ? "" : "; the search ran out of steps here")
                 .append("</span></div>\n<div class=\"scroll end states\"><ol>\n");
-        for (Horizon.Column column : horizon.columns()) {
+        for (PossibleStates.Column column : possibleStates.columns()) {
             List<String> states = column.states();
             out.append(states.isEmpty() ? "<li class=\"none\">" : "<li>")
                     .append("<b>")
-                    .append(Markup.escape(Words.label(column.operation()).replace("->", "→")))
+                    .append(Markup.escape(Labels.label(column.operation()).replace("->", "→")))
                     .append("</b><small>process ")
-                    .append(Markup.escape(Words.clean(column.operation().client())))
+                    .append(Markup.escape(Labels.clean(column.operation().client())))
                     .append(" · event ")
                     .append(column.operation().deadline())
                     .append("</small>");
             states.stream()
-                    .limit(Horizon.STATES_MAX)
+                    .limit(PossibleStates.STATES_MAX)
                     .forEach(state ->
                             out.append("<code>").append(Markup.escape(state)).append("</code>"));
-            out.append(states.size() > Horizon.STATES_MAX ? "<small>and more</small>" : "");
+            out.append(states.size() > PossibleStates.STATES_MAX ? "<small>and more</small>" : "");
             if (states.isEmpty()) {
                 out.append("<em>none</em>");
-                horizon.reasons().stream()
+                possibleStates.reasons().stream()
                         .limit(6)
                         .forEach(reason -> out.append("<small>")
                                 .append(Markup.escape(reason))
@@ -240,14 +242,14 @@ final class Page {
         if (graph.nodes().isEmpty()) {
             return;
         }
-        out.append("<section><div class=\"bar\"><h2>Every order, as far as it goes</h2><span>")
+        out.append("<section><div class=\"bar\"><h2>Partial orders</h2><span>")
                 .append(graph.operations())
                 .append(
                         graph.omitted() > 0
-                                ? " operations; " + graph.omitted() + " more that may have happened are left out"
+                                ? " operations; " + graph.omitted() + " more that may have taken effect are omitted"
                                 : " operations")
-                .append(graph.since() == 0 ? "" : ", from all that is possible after event " + graph.since())
-                .append(graph.complete() ? "" : "; the rest of the graph is cut")
+                .append(graph.since() == 0 ? "" : ", starting from the possible states after event " + graph.since())
+                .append(graph.complete() ? "" : "; the rest of the graph is omitted")
                 .append("</span></div>\n<div class=\"scroll\">")
                 .append(GraphChart.of(graph))
                 .append("</div></section>\n");

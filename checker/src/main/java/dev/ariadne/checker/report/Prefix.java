@@ -10,21 +10,24 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * One object's history up to an event: the operations invoked before it, numbered in order of invocation, without those that
- * failed. Those that answered by then, the event itself included, have an end; the others are open.
+ * One object's history up to and including an event. It contains the operations invoked before that event, except
+ * failed ones, numbered in order of invocation. An operation is completed if it succeeded by that event, and open
+ * otherwise.
  */
 final class Prefix {
     private final List<Operation> operations = new ArrayList<>();
 
-    /** By event: its number, then that of the operation, then 1 for a completion. */
+    /**
+     * The events in order. Each packs the event number, the operation number, and a bit that is set for a completion.
+     */
     private final long[] steps;
 
-    /** By number: at which step it is invoked. */
+    /** The step at which each operation is invoked. */
     private final int[] invocations;
 
     private final BitSet completed = new BitSet();
 
-    /** The operation that completes at the event. */
+    /** The operation that completes at the final event. */
     private final int last;
 
     Prefix(List<Operation> all, int event) {
@@ -67,27 +70,26 @@ final class Prefix {
         return operations.get(number);
     }
 
-    /** The operation that completes at the event up to which this goes. */
+    /** Returns the operation that completes at the final event. */
     int last() {
         return last;
     }
 
-    /** Whether it has an end. */
     boolean isCompleted(int number) {
         return completed.get(number);
     }
 
-    /** Those that have an end. The caller owns the set. */
+    /** Returns a new set of the completed operations. */
     BitSet completed() {
         return (BitSet) completed.clone();
     }
 
-    /** How many invocations and completions there are. */
+    /** Returns the number of invocations and completions. */
     int steps() {
         return steps.length;
     }
 
-    /** The step at which an operation is invoked. */
+    /** Returns the step at which an operation is invoked. */
     int invocation(int number) {
         return invocations[number];
     }

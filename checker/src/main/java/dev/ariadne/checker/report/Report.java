@@ -19,21 +19,22 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verdict with what shows it: as text for a terminal, as a page, as a chart, as data. The same history and verdict give the same
- * bytes.
+ * A verdict with its explanation, as terminal text, an HTML page, an SVG chart or JSON. The same history and verdict
+ * always produce the same bytes.
  *
- * <p>Objects that are not linearizable come first, the earliest failure before the others, then those that are not known, then the rest.
+ * <p>Objects that are not linearizable come first, in order of their failing events. Unknown objects follow, and then
+ * the rest.
  */
 public final class Report {
-    /** What an object's core may take: some steps, and some more for each operation. */
+    /** The step budget for an object's core is a base amount plus an amount per operation. */
     private static final long STEPS_MIN = 5_000_000;
 
     private static final int STEPS_EACH = 200;
 
-    /** How many objects are explained; the others' verdicts are only told. */
+    /** The maximum number of objects to explain. The others get only a verdict. */
     private static final int FINDINGS_MAX = 12;
 
-    /** One object. */
+    /** The report on one object. */
     static final class Part {
         private final String name;
         private final Partition partition;
@@ -48,12 +49,12 @@ public final class Report {
             this.isExplained = isExplained;
         }
 
-        /** Its key, or empty if it has none. */
+        /** Returns the object's key, or an empty string if it has none. */
         String name() {
             return name;
         }
 
-        /** All of it, failed ones, too. */
+        /** Returns all operations on the object, including failed ones. */
         List<Operation> operations() {
             return partition.operations();
         }
@@ -66,7 +67,10 @@ public final class Report {
             return verdict;
         }
 
-        /** Sought when first asked for; null if the object is linearizable or unknown, or one too many. */
+        /**
+         * Returns the lazily computed explanation, or null if the object has no violation or exceeds
+         * {@link #FINDINGS_MAX}.
+         */
         @Nullable
         Finding finding() {
             if (finding == null && isExplained) {
@@ -77,29 +81,33 @@ public final class Report {
         }
     }
 
-    /** What the history came from, and what it was judged by. */
+    /** The name of the history's source. */
     final String source;
 
     final String modelName;
     final History history;
     final Verdict verdict;
 
-    /** How the history was read, as sentences. */
+    /** Remarks on how the history was read. */
     final List<String> remarks;
 
-    /** Those that are not linearizable first. */
+    /** The objects, with those that are not linearizable first. */
     final List<Part> parts = new ArrayList<>();
 
     private Report(String source, String modelName, Model<?> model, Recording recording, Verdict verdict) {
         History history = recording.history();
         this.remarks = recording.remarks();
-        this.source = Words.clean(source);
-        this.modelName = Words.clean(modelName);
+        this.source = Labels.clean(source);
+        this.modelName = Labels.clean(modelName);
         this.history = history;
         this.verdict = verdict;
         List<Partition> partitions = model.partitions(history);
         List<Verdict.OfObject> objects = verdict.objects();
-        checkArgument(partitions.size() == objects.size(), "a verdict on %s objects of %s", objects, partitions.size());
+        checkArgument(
+                partitions.size() == objects.size(),
+                "the verdict covers the objects %s, but the history has %s",
+                objects,
+                partitions.size());
         IntStream.range(0, objects.size())
                 .boxed()
                 .sorted(Comparator.comparing(
@@ -116,24 +124,27 @@ public final class Report {
         }
         boolean isExplained = verdict.answer() == Answer.NOT_LINEARIZABLE && parts.size() < FINDINGS_MAX;
         Object key = partition.key();
-        String name = key == null ? "" : Words.shorten(Words.clean(Values.print(key)));
+        String name = key == null ? "" : Labels.shorten(Labels.clean(Values.print(key)));
         parts.add(new Part(name, partition, verdict, isExplained));
     }
 
     /**
-     * The report on {@code verdict}, which {@code history} has by {@code model}; {@code source} and {@code modelName} are for its
-     * title. Fails on a verdict whose order is none, and refuses to explain one that finds no order where there is one.
+     * Creates the report for a verdict on {@code history} under {@code model}. {@code source} and {@code modelName}
+     * appear in the title. The report verifies the verdict: it throws if a claimed order is invalid, or if it finds an
+     * order while explaining a violation.
      */
     public static Report of(String source, String modelName, Model<?> model, History history, Verdict verdict) {
         return of(source, modelName, model, new Recording(history, List.of()), verdict);
     }
 
-    /** The same, which also says how the history was read. */
+    /**
+     * Like {@link #of(String, String, Model, History, Verdict)}, and includes the remarks on how the history was read.
+     */
     public static Report of(String source, String modelName, Model<?> model, Recording recording, Verdict verdict) {
         return new Report(source, modelName, model, recording, verdict);
     }
 
-    /** Why the history is not linearizable, in a few lines; empty if it is, or is not known to be. */
+    /** Returns a short explanation of the violation, or an empty string if none was found. */
     public String text() {
         StringBuilder out = new StringBuilder();
         long failing = parts.stream()
@@ -146,18 +157,18 @@ public final class Report {
         Core core = finding.core();
         out.append(finding.anomaly().kind().title()).append(": ");
         out.append(finding.anomaly().sentence()).append("\n\n");
-        out.append(TextChart.of(core.operations(), finding.cast(), core.failing()))
+        out.append(TextChart.of(core.operations(), finding.related(), core.failing()))
                 .append('\n');
         out.append("core ---: ").append(coreInWords(core)).append('\n');
-        if (!finding.cast().isEmpty()) {
-            out.append("others ...: not in the core, but part of the story\n");
+        if (!finding.related().isEmpty()) {
+            out.append("others ...: related operations that are not in the core\n");
         }
         out.append("first impossible completion: event ")
                 .append(core.failing().deadline())
                 .append(", ")
-                .append(Words.subject(core.failing()))
+                .append(Labels.subject(core.failing()))
                 .append('\n');
-        finding.horizon().reasons().stream()
+        finding.possibleStates().reasons().stream()
                 .limit(4)
                 .forEach(reason -> out.append("  ").append(reason).append('\n'));
         if (failing > 1) {
@@ -172,30 +183,30 @@ public final class Report {
         return out.toString();
     }
 
-    /** "a core of 2 operations, …": how many, whether that is minimal, how it was checked. */
+    /** Describes a core's size, whether it is minimal, and how it was verified. */
     static String coreInWords(Core core) {
         int size = core.operations().size();
         return size
                 + (size == 1 ? " operation" : " operations")
-                + (core.since() == 0 ? "" : ", all that ended up to event " + core.since() + " being so,")
-                + (core.elements().isEmpty() ? "" : ", " + Words.lookingAt(core.elements()))
+                + (core.since() == 0 ? "" : ", given all completions up to event " + core.since())
+                + (core.elements().isEmpty() ? "" : ", " + Labels.lookingAt(core.elements()))
                 + (core.minimal()
-                        ? size == 1 ? "" : "; relax any one of them and there is an order"
-                        : "; perhaps fewer would do, the search for them gave up")
+                        ? size == 1 ? "" : "; without any one of them, a valid order exists"
+                        : "; possibly not minimal, because the search ran out of steps")
                 + (core.rechecked() ? "; rechecked by brute force" : "");
     }
 
-    /** The verdict and its explanation as JSON. */
+    /** Returns the verdict and its explanation as JSON. */
     public String json() {
         return Json.print(new ReportData(this).explained()) + "\n";
     }
 
-    /** A page that needs nothing but itself. */
+    /** Returns a self-contained HTML page. */
     public String html() {
         return new Page(this).html();
     }
 
-    /** The chart of the first object that is not linearizable, or else of the beginning of the history. */
+    /** Returns a chart of the first violation, or of the start of the history if there is none. */
     public String svg() {
         return new Page(this).svg();
     }

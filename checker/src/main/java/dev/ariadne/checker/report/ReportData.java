@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A report as maps and lists, for {@link Json}. */
+/** Converts a report into maps and lists for {@link Json}. */
 final class ReportData {
-    /** What share of the room for an object's operations may be for those after the event of its verdict. */
+    /** One in this many of an object's displayed operations may come after the event of its verdict. */
     private static final int AFTERWARDS = 10;
 
     private final Report report;
@@ -24,7 +24,9 @@ final class ReportData {
         this.report = report;
     }
 
-    /** The verdicts and what explains them. Operations are told by the event of their invocation, those of a core in full. */
+    /**
+     * Returns the verdicts and explanations. A core's operations appear in full, and others as their invocation events.
+     */
     Map<String, Object> explained() {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("source", report.source);
@@ -60,10 +62,10 @@ final class ReportData {
                     finding.core().elements().stream().map(Values::print).toList());
             object.put("since", finding.core().since());
             object.put("core", operations(finding.core().operations()));
-            object.put("shown", operations(finding.cast()));
+            object.put("shown", operations(finding.related()));
             object.put("suppliers", invocations(finding.core().suppliers()));
-            object.put("reasons", finding.horizon().reasons());
-            object.put("states", states(finding.horizon()));
+            object.put("reasons", finding.possibleStates().reasons());
+            object.put("states", states(finding.possibleStates()));
             object.put("graph", graph(finding.graph()));
         }
         return object;
@@ -76,7 +78,7 @@ final class ReportData {
     private static Map<String, Object> operation(Operation operation) {
         Map<String, Object> told = new LinkedHashMap<>();
         told.put("process", process(operation));
-        told.put("operation", Words.label(operation));
+        told.put("operation", Labels.label(operation));
         told.put("outcome", operation.outcome().name());
         told.put("invoked", operation.invoked().event());
         Moment completed = operation.completed();
@@ -84,10 +86,10 @@ final class ReportData {
         return told;
     }
 
-    /** The number of the client, or its name. */
+    /** Returns the client's number or name. */
     static Object process(Operation operation) {
         Object id = operation.clientId();
-        return id instanceof Long ? id : Words.clean(id.toString());
+        return id instanceof Long ? id : Labels.clean(id.toString());
     }
 
     private static int[] invocations(List<Operation> operations) {
@@ -96,12 +98,12 @@ final class ReportData {
                 .toArray();
     }
 
-    private static Map<String, Object> states(Horizon horizon) {
+    private static Map<String, Object> states(PossibleStates possibleStates) {
         Map<String, Object> states = new LinkedHashMap<>();
-        states.put("earlier", horizon.earlier());
-        states.put("complete", horizon.complete());
+        states.put("earlier", possibleStates.earlier());
+        states.put("complete", possibleStates.complete());
         List<Map<String, Object>> columns = new ArrayList<>();
-        for (Horizon.Column column : horizon.columns()) {
+        for (PossibleStates.Column column : possibleStates.columns()) {
             Map<String, Object> told = new LinkedHashMap<>();
             told.put("event", column.operation().deadline());
             told.put("states", column.states());
@@ -140,8 +142,8 @@ final class ReportData {
     }
 
     /**
-     * Operations in columns, in order of invocation, for the page to draw: no more than {@code most}, those of objects that fail
-     * before others.
+     * Returns up to {@code most} operations as columns for the page's timeline, in order of invocation. Failing objects
+     * have priority.
      */
     Map<String, Object> timeline(int most) {
         List<Operation> shown = new ArrayList<>();
@@ -176,8 +178,8 @@ final class ReportData {
     }
 
     /**
-     * As many of a part's operations as there is room for: what explains that it fails, and the last ones before it does or before
-     * nothing is known any more; else the first ones.
+     * Selects up to {@code room} of an object's operations: those in its explanation, and the last ones before the
+     * verdict's event. For a linearizable object, selects the first ones.
      */
     private static List<Operation> some(Report.Part part, int room) {
         List<Operation> all = part.operations();
@@ -187,7 +189,7 @@ final class ReportData {
         Set<Integer> explaining = new TreeSet<>();
         Finding finding = part.finding();
         if (finding != null) {
-            Stream.concat(finding.core().operations().stream(), finding.cast().stream())
+            Stream.concat(finding.core().operations().stream(), finding.related().stream())
                     .forEach(operation -> explaining.add(operation.invoked().event()));
         }
         int event = part.verdict().event().orElse(0);
@@ -213,7 +215,7 @@ final class ReportData {
         marks.put("order", numbers(part.verdict().order(), numbers));
         Finding finding = part.finding();
         marks.put("core", finding == null ? new int[0] : numbers(finding.core().operations(), numbers));
-        marks.put("shown", finding == null ? new int[0] : numbers(finding.cast(), numbers));
+        marks.put("shown", finding == null ? new int[0] : numbers(finding.related(), numbers));
         marks.put("failing", finding == null ? -1 : numberOf(finding.core().failing(), numbers));
         return marks;
     }

@@ -6,14 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A row of a chart: a process, and for one that went on after operations whose outcome it did not learn, which stay open, a further
- * row for each of them.
+ * One row of a chart. An indeterminate operation stays open, so a process that continues after one gets an additional
+ * row.
  */
 record Row(long process, String client, int number) implements Comparable<Row> {
     private static final Comparator<Row> ORDER =
             Comparator.comparingLong(Row::process).thenComparingInt(Row::number);
 
-    /** The row of one of the operations that are {@code shown}. */
+    /** Returns the row of an operation, given all operations in the chart. */
     static Row of(Operation operation, List<Operation> shown) {
         long open = shown.stream()
                 .filter(other -> other.process() == operation.process()

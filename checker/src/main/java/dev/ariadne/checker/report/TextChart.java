@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A few operations in plain text: processes as rows, time to the right, each operation from its invocation to its completion.
- * Only the order of events is to scale. Solid lines are the core; dotted ones are operations that offer a value it asks for.
+ * Renders a few operations as text, with one row per process and events from left to right. Only the order of events is
+ * to scale. Solid lines are the core, and dotted lines are related operations.
  */
 final class TextChart {
     private static final int LABEL_CHARS_MAX = 28;
@@ -25,10 +25,10 @@ final class TextChart {
     private final List<Operation> core;
     private final Operation failing;
 
-    /** By event, its column. */
+    /** The column of each event. */
     private final Map<Integer, Integer> columns = new TreeMap<>();
 
-    /** Where lines of operations end that have no end. */
+    /** The column at which open operations end. */
     private int width;
 
     private TextChart(List<Operation> shown, List<Operation> core, Operation failing) {
@@ -37,7 +37,7 @@ final class TextChart {
         this.failing = failing;
     }
 
-    /** The chart of {@code core} and {@code others}, lines ending in a line break. */
+    /** Returns the chart of {@code core} and {@code others}. Every line ends with a line feed. */
     static String of(List<Operation> core, List<Operation> others, Operation failing) {
         List<Operation> shown = new ArrayList<>(others);
         shown.addAll(core);
@@ -53,7 +53,7 @@ final class TextChart {
         return chart.draw() + (cut == 0 ? "" : "  and " + cut + " earlier\n");
     }
 
-    /** Gives each event the first column that leaves room for the labels that end there. */
+    /** Assigns each event the first column that leaves space for the labels that end there. */
     private void layOut() {
         TreeSet<Integer> events = new TreeSet<>();
         for (Operation operation : shown) {
@@ -93,14 +93,14 @@ final class TextChart {
         return endEvent(operation) == Integer.MAX_VALUE ? width : column(endEvent(operation));
     }
 
-    /** Where the interval ends, which for a failed operation is where that was known; for an unknown one it does not. */
+    /** Returns the completion event, or {@code Integer.MAX_VALUE} for an indeterminate operation. */
     private static int endEvent(Operation operation) {
         Moment completed = operation.completed();
         return completed == null || operation.outcome() == Outcome.UNKNOWN ? Integer.MAX_VALUE : completed.event();
     }
 
     private static String label(Operation operation) {
-        return Words.shorten(Words.label(operation), LABEL_CHARS_MAX);
+        return Labels.shorten(Labels.label(operation), LABEL_CHARS_MAX);
     }
 
     private String draw() {
@@ -133,10 +133,10 @@ final class TextChart {
     }
 
     private static String name(Row row) {
-        return "process " + Words.clean(row.client());
+        return "process " + Labels.clean(row.client());
     }
 
-    /** The numbers of events, as many as there is room for. */
+    /** Returns the axis, with as many event numbers as fit. */
     private char[] ruler() {
         char[] ruler = spaces(width + 12);
         int free = 0;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Operations as arrays of small numbers: events and times as differences, labels and rows by their index. A row of the
- * timeline is a process, or several that follow one another, as Jepsen's do when a client lost an answer.
+ * Encodes operations as arrays of small numbers: events and times as differences, and labels and rows as indices.
+ * Processes that do not overlap share a row, because a client gets a new process after each indeterminate operation.
  */
 final class TimelineColumns {
     private static final int UNKNOWN = 2;
@@ -42,7 +42,7 @@ final class TimelineColumns {
             start[number] = invoked - last;
             last = invoked;
             length[number] = completed == null ? 0 : completed.event() - invoked;
-            label[number] = labels.computeIfAbsent(Words.label(operation), unused -> labels.size());
+            label[number] = labels.computeIfAbsent(Labels.label(operation), unused -> labels.size());
             outcome[number] = outcome(operation);
             process[number] = ReportData.process(operation);
         }
@@ -60,7 +60,7 @@ final class TimelineColumns {
         return columns;
     }
 
-    /** 0 for OK, 1 for failed, 2 for unknown; and 4 more for what only looks. */
+    /** Returns 0 for OK, 1 for failed and 2 for indeterminate, plus 4 for a read-only operation. */
     private int outcome(Operation operation) {
         int outcome = operation.ok() ? 0 : operation.outcome() == Outcome.FAIL ? 1 : UNKNOWN;
         return outcome + (reads.test(operation) ? 4 : 0);
@@ -86,7 +86,9 @@ final class TimelineColumns {
         columns.put("duration", duration);
     }
 
-    /** Each process keeps the first row that is free from its first invocation to its last event; the lowest process is on top. */
+    /**
+     * Assigns each process the first row that is free for its whole lifetime. Rows are sorted by their lowest process.
+     */
     private int[] rows() {
         Map<Long, Integer> lastEvent = new LinkedHashMap<>();
         for (Operation operation : operations) {

@@ -15,23 +15,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one looks at to see why an object is not linearizable: all of it or, where it is made of elements ({@link Views}), as few
- * of them as it takes. Few elements have few states, whatever else is in the object.
+ * The part of an object that explains a violation: either the whole object, or its projection ({@link Views}) onto as
+ * few elements as possible. A projection has few states, however large the object is.
  *
- * @param elements those that are seen; empty if all are
- * @param operations of the object, as far as they are seen, failed ones, too
- * @param event the first completion that no order explains; the same as of the whole, whose completions before have an order
+ * @param elements the elements in the projection, or empty for the whole object
+ * @param operations the projected operations, including failed ones
+ * @param event the first completion that no order explains, which is the same as for the whole object
  */
 record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int event) {
-    /** Steps for each question whether some elements are enough: so many, or so many for each operation. */
+    /** The step budget for testing one set of elements is the larger of a base amount and an amount per operation. */
     private static final long STEPS_MIN = 100_000;
 
     private static final long STEPS_EACH = 10;
 
-    /** All questions may cost as much as so many that use up their steps. */
+    /** The total budget, as a multiple of the budget for one test. */
     private static final int QUESTIONS_MAX = 30;
 
-    /** How many elements are tried alone. */
+    /** The number of elements that are tried singly. */
     private static final int ALONE_MAX = 24;
 
     View {
@@ -40,15 +40,15 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
     }
 
     /**
-     * How to look at an object's {@code operations}, of which the completion at {@code event} is the first that no order explains.
-     * Where they are few, that is at all of it.
+     * Chooses a view of an object's operations. {@code event} is the first completion that no order explains. Small
+     * histories are not projected.
      */
     static <S> View<S> of(Model<S> model, List<Operation> operations, int event) {
         View<S> whole = new View<>(List.of(), model, operations, event);
-        return BruteCore.isSmall(whole.prefix()) ? whole : whole.narrowed();
+        return BruteForceCore.isSmall(whole.prefix()) ? whole : whole.narrowed();
     }
 
-    /** Of as few elements as it takes. */
+    /** Projects this view onto as few elements as possible. */
     View<S> narrowed() {
         Views<S> views = model.views(operations);
         return views == null ? this : new Search<>(this, views).view();
@@ -58,12 +58,12 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
         return new Prefix(operations, event);
     }
 
-    /** Looks for the elements. */
+    /** Searches for the elements. */
     private static final class Search<S> {
         private final View<S> whole;
         private final Views<S> views;
 
-        /** Those that the event can depend on. */
+        /** The operations invoked before the failing event. */
         private final List<Operation> operations;
 
         private final long stepsEach;
@@ -85,13 +85,13 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
                     return only(List.of(element), whole.operations);
                 }
             }
-            List<Object> few = new Halves<Object>(this::isEnough, this::isSpent).few(elements);
+            List<Object> few = new QuickXplain<Object>(this::isEnough, this::isSpent).few(elements);
             return few.size() == elements.size() ? whole : only(few, whole.operations);
         }
 
         /**
-         * All of them: those first that only the failing operation names, then those that operations named lately which change
-         * something or fail.
+         * Returns all elements, most suspicious first: those that only the failing operation mentions, then those of
+         * recent writes, and then those of recent reads.
          */
         private List<Object> elements() {
             Set<Object> unheard = new LinkedHashSet<>();

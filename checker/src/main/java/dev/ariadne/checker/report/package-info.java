@@ -1,8 +1,10 @@
 /**
- * Answers that people can read and need not trust: an order verified by itself, the few operations that contradict each
- * other, the kind of anomaly in a sentence, and the page, chart or data that show it.
+ * Assertions and reports on histories.
  *
- * <p>What a core is, is told at {@link dev.ariadne.checker.report.Core}.
+ * <p>Tests call {@link dev.ariadne.checker.report.Linearizability} and {@link dev.ariadne.checker.report.Durability}. A
+ * {@link dev.ariadne.checker.report.Report} makes a verdict readable and verifiable. It checks a claimed order
+ * independently, reduces a violation to a {@link dev.ariadne.checker.report.Core} of contradictory operations,
+ * classifies the anomaly, and renders the result as text, HTML, SVG or JSON.
  */
 @NullMarked
 package dev.ariadne.checker.report;

@@ -1,9 +1,9 @@
 package dev.ariadne.checker.search;
 
-/** What a search can find, in order of weight. */
+/** The possible results of a search, in ascending order of severity. */
 public enum Answer {
     LINEARIZABLE,
-    /** The search gave up. This is no pass. */
+    /** The search ran out of steps. This must not be treated as a pass. */
     UNKNOWN,
     NOT_LINEARIZABLE
 }

@@ -9,13 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts of which every piece, put or appended, is written once, and none begins with another: then a text can be read as pieces in
- * one way only, a read tells which pieces it saw in which order, and {@link Chains} does the rest. A text that was put begins a chain, and
- * each piece that a read saw appended to it follows.
+ * The fast path for strings in which every piece is put or appended only once, and no piece is a prefix of another. A
+ * string then has a unique decomposition, so a read reveals which pieces it saw in which order, and {@link Chains}
+ * decides the rest. A put starts a chain, and each piece that a read saw appended to it extends the chain.
  *
- * <p>A piece that was appended and not seen can come wherever no chain is cut by it: after the last read of one and before the next,
- * which begins with a put. It is thus a chain of its own until a read shows what it follows. One that is open or unknown as
- * well can be left out, as can a put that nobody saw: what was appended to it was not seen either, and may be appended elsewhere.
+ * <p>An appended piece that no read saw can go wherever it does not split a chain: after the last read of one chain and
+ * before the put that starts the next. It therefore forms its own chain until a read reveals its predecessor. If it is
+ * also open or indeterminate, it can be omitted. So can a put that no read saw, because the pieces appended to it were
+ * not seen either and may go elsewhere.
  */
 final class AppendZones implements FastPath {
     @Override
@@ -36,25 +37,25 @@ final class AppendZones implements FastPath {
     }
 
     private static final class Columns {
-        final Placed placed;
+        final PlacedOperations placed;
 
-        /** By operation: the text it saw, or null. */
+        /** The string that each operation read, or null. */
         final @Nullable String[] seen;
 
-        /** By value: the piece it is. */
+        /** The piece for each value number. */
         String[] pieces = new String[0];
 
-        /** By value: whether it was put; the first text counts as put. */
+        /** Whether each value was put, as opposed to appended. The initial string counts as put. */
         boolean[] put = new boolean[0];
 
         private final ValueNumbers values = new ValueNumbers();
 
         Columns(int size) {
-            placed = new Placed(size);
+            placed = new PlacedOperations(size);
             seen = new String[size];
         }
 
-        /** False if these are not operations of this kind. */
+        /** Returns false if this fast path does not apply to the operations. */
         boolean addAll(TextModel model, List<Operation> operations) {
             pieces = new String[operations.size() + 1];
             put = new boolean[operations.size() + 1];
@@ -86,17 +87,17 @@ final class AppendZones implements FastPath {
         }
     }
 
-    /** Goes through the completions and stops at the first that leaves no order. */
+    /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private static final int INITIAL = 0;
 
         private final Columns columns;
-        private final Placed placed;
+        private final PlacedOperations placed;
         private final Pieces pieces;
         private final Completions completions;
         private final Chains chains;
 
-        /** By value that begins a chain: the longest text that was seen of it. */
+        /** For each value that starts a chain, the longest string that was read from that chain. */
         private final @Nullable Text[] texts;
 
         Sweep(Columns columns, Pieces pieces, Completions completions) {
@@ -120,7 +121,7 @@ final class AppendZones implements FastPath {
                     }
                     placed.saw(number, value);
                 }
-                boolean explained = value == Placed.NOWHERE
+                boolean explained = value == PlacedOperations.NOWHERE
                         || (written(value, k) && chains.complete(value, completions.before(number), k));
                 if (!explained) {
                     return placed.notLinearizable(number);
@@ -129,20 +130,23 @@ final class AppendZones implements FastPath {
             return placed.linearizable(operations, limits, chains::row);
         }
 
-        /** Takes that piece into use; false if by the {@code k}-th completion it cannot have been written. */
+        /** Starts using a piece. Returns false if it cannot have been written by the {@code k}-th completion. */
         private boolean written(int value, int k) {
             if (chains.inUse(value)) {
                 return true;
             }
             int writer = placed.writer(value);
-            if (writer == Placed.NOBODY || completions.before(writer) > k) {
+            if (writer == PlacedOperations.NONE || completions.before(writer) > k) {
                 return false;
             }
             chains.begin(value, completions.before(writer));
             return true;
         }
 
-        /** The last piece of a text seen by the {@code k}-th completion, or {@code NONE} if it cannot have been there. */
+        /**
+         * Returns the last piece of a string that the {@code k}-th completion read, or {@code NONE} if the string is
+         * impossible.
+         */
         private int lastOf(String seen, int k) {
             int first = pieces.length(INITIAL) == 0 && seen.isEmpty() ? INITIAL : pieces.at(seen, 0);
             if (first == Pieces.NONE) {
@@ -190,11 +194,11 @@ final class AppendZones implements FastPath {
         }
     }
 
-    /** A text and the pieces it is made of. */
+    /** A string and its decomposition into pieces. */
     private static final class Text {
         String text;
 
-        /** By position in the row of pieces: its number, and where it ends in the text. Invariant: the ends increase. */
+        /** The value number of each piece, and its end offset in the string. Invariant: the offsets increase. */
         private int[] numbers = new int[4];
 
         private int[] ends = new int[4];
@@ -218,7 +222,10 @@ final class AppendZones implements FastPath {
             return numbers[size - 1];
         }
 
-        /** The last piece of {@code seen}, or {@code NONE} if this text does not begin with it or it ends inside a piece. */
+        /**
+         * Returns the last piece of {@code seen}, or {@code NONE} if it is not a prefix of this string or ends inside a
+         * piece.
+         */
         int lastOf(String seen) {
             int found = Arrays.binarySearch(ends, 0, size, seen.length());
             return found >= 0 && text.startsWith(seen) ? numbers[found] : Pieces.NONE;

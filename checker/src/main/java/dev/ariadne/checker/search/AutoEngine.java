@@ -8,19 +8,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine for any history: a fast path if one takes it, else the two searches in turn, each time with ten times the steps, until
- * one of them decides. The first turn is long enough for what is easy, whose steps grow with the history. {@link FrontierEngine} is
- * first where states are values, since it sees ahead there; {@link WingGongLowe} elsewhere. What one of them finds hard is often easy
- * for the other, and trying both costs little more than twice the better.
+ * The default engine, which handles any history. It uses a fast path if one applies. Otherwise it alternates between
+ * the two searches, with ten times the steps in each round, until one of them decides. The first budget grows with the
+ * history, so that easy cases finish in one turn.
+ *
+ * <p>{@link FrontierEngine} goes first for cells, where it can look ahead, and {@link WingGongLowe} for other models. A
+ * history that is hard for one is often easy for the other, and trying both costs little more than twice the better
+ * one.
  */
 public final class AutoEngine implements Engine {
-    /** The first turn's steps: at least so many, so many for each operation, and at most one of so many that there are in all. */
+    /**
+     * The minimum budget of the first turn. It grows by {@link #STEPS_EACH} per operation, up to the total divided by
+     * {@link #TURNS_MIN}.
+     */
     private static final long STEPS_AT_FIRST = 20_000;
 
     private static final long STEPS_EACH = 50;
     private static final long TURNS_MIN = 4;
 
-    /** Asked in this order. */
+    /** The fast paths, in the order in which they are tried. */
     private final List<FastPath> fastPaths;
 
     public AutoEngine() {

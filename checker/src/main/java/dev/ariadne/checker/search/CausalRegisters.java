@@ -10,46 +10,51 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Causal consistency of registers to which each value is written once: each client sees what it has done and seen, and what that was
- * based on; clients may see what is not based on each other in different orders.
+ * Checks causal consistency of registers to which each value is written only once. Every client must see its causal
+ * past, but clients may see concurrent writes in different orders.
  *
- * <p>An operation is based on those of its client before it, on the write that it read, and on all that these are based on. There are three
- * ways to fail (Bouajjani, Enea, Guerraoui and Hamza 2017, §5): an operation is based on itself, a read sees a value that it is based on
- * an overwriting of, or it sees nothing although it is based on a write. Of each client it is enough to know the last operation that another
- * is based on.
+ * <p>An operation depends on the earlier operations of its client, on the write that it read, and on their
+ * dependencies. There are three kinds of violation (Bouajjani, Enea, Guerraoui and Hamza 2017, §5): an operation
+ * depends on itself, a read returns a value although it depends on a write that replaced it, or a read returns nothing
+ * although it depends on a write. A vector clock suffices to represent an operation's dependencies.
  */
 public final class CausalRegisters {
-    /** So many numbers are kept. */
+    /** The maximum total number of vector clock entries. */
     private static final long CLOCKS_MAX = 200_000_000;
 
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
-    /** The first read that breaks it, and the write that is in its way; null if that is the read itself, or nobody wrote what it saw. */
+    /**
+     * A violation.
+     *
+     * @param read the first read that violates causal consistency
+     * @param write the write that it missed, or null if the read depends on itself or its value was never written
+     */
     public record Broken(Operation read, @Nullable Operation write) {}
 
     private final List<Operation> operations = new ArrayList<>();
 
-    /** By operation: its client, and how many that client did before it. */
+    /** The client of each operation. {@link #turn} is the number of that client's earlier operations. */
     private int[] client = new int[0];
 
     private int[] turn = new int[0];
 
-    /** By read: the write that it saw, or {@code NOBODY}. */
+    /** The write that each read saw, or {@code NONE}. */
     private int[] source = new int[0];
 
-    /** By operation: of each client how many it is based on. */
+    /** The vector clock of each operation: how many operations of each client it depends on. */
     private int[] @Nullable [] past = new int[0][];
 
-    /** By client and key: its writes, in order. */
+    /** The writes of each client to each key, in order. */
     private final List<Map<@Nullable Object, List<Integer>>> writes = new ArrayList<>();
 
     private CausalRegisters() {}
 
     /**
-     * What breaks causal consistency, or null if nothing does. A read that answered {@code initial} saw nothing.
+     * Returns the first violation of causal consistency, or null. A read that returned {@code initial} saw no write.
      *
-     * @param history reads that answered, and writes
-     * @throws IllegalArgumentException if there are too many operations and clients to tell
+     * @param history the successful reads, and the writes
+     * @throws IllegalArgumentException if there are too many operations and clients to check
      */
     public static @Nullable Broken broken(List<Operation> history, @Nullable Object initial) {
         return new CausalRegisters().find(history, initial);
@@ -86,12 +91,12 @@ public final class CausalRegisters {
             }
         }
         if ((long) size * clients.size() > CLOCKS_MAX) {
-            throw new IllegalArgumentException("too many operations and clients to tell");
+            throw new IllegalArgumentException("too many operations and clients to check causal consistency");
         }
         for (int number = 0; number < size; number++) {
             Operation operation = operations.get(number);
             Integer writer = written.get(Arrays.asList(operation.key(), operation.output()));
-            source[number] = isWrite(number) || writer == null ? NOBODY : writer;
+            source[number] = isWrite(number) || writer == null ? NONE : writer;
             boolean saw = operation.output() != null && !operation.output().equals(initial);
             if (!isWrite(number) && writer == null && saw) {
                 return new Broken(operation, null);
@@ -104,7 +109,7 @@ public final class CausalRegisters {
         return operations.get(number).function().equals("write");
     }
 
-    /** Goes through the operations, each after those that it is based on. */
+    /** Visits the operations in dependency order. */
     private @Nullable Broken order(List<List<Integer>> turns) {
         int[] next = new int[turns.size()];
         boolean moves = true;
@@ -113,12 +118,12 @@ public final class CausalRegisters {
             for (int each = 0; each < next.length; each++) {
                 while (next[each] < turns.get(each).size()) {
                     int number = turns.get(each).get(next[each]);
-                    if (source[number] != NOBODY && past[source[number]] == null) {
+                    if (source[number] != NONE && past[source[number]] == null) {
                         break;
                     }
                     int write = place(
-                            number, next[each] == 0 ? NOBODY : turns.get(each).get(next[each] - 1));
-                    if (write != NOBODY) {
+                            number, next[each] == 0 ? NONE : turns.get(each).get(next[each] - 1));
+                    if (write != NONE) {
                         return new Broken(operations.get(number), operations.get(write));
                     }
                     next[each]++;
@@ -134,11 +139,11 @@ public final class CausalRegisters {
         return null;
     }
 
-    /** Notes what {@code number} is based on. Returns a write that it overlooks, or {@code NOBODY}. */
+    /** Computes an operation's vector clock. Returns a write that the operation wrongly missed, or {@code NONE}. */
     private int place(int number, int before) {
-        int[] based = before == NOBODY ? new int[writes.size()] : based(before).clone();
+        int[] based = before == NONE ? new int[writes.size()] : based(before).clone();
         int saw = source[number];
-        if (saw != NOBODY) {
+        if (saw != NONE) {
             int[] other = based(saw);
             for (int each = 0; each < based.length; each++) {
                 based[each] = Math.max(based[each], other[each]);
@@ -146,7 +151,7 @@ public final class CausalRegisters {
         }
         based[client[number]] = turn[number] + 1;
         past[number] = based;
-        return isWrite(number) ? NOBODY : overlooked(number, saw, based);
+        return isWrite(number) ? NONE : overlooked(number, saw, based);
     }
 
     private int[] based(int number) {
@@ -161,7 +166,7 @@ public final class CausalRegisters {
         for (int each = 0; each < based.length; each++) {
             List<Integer> own =
                     writes.get(each).getOrDefault(operations.get(number).key(), List.of());
-            int last = NOBODY;
+            int last = NONE;
             int from = 0;
             int to = own.size();
             while (from < to) {
@@ -173,11 +178,11 @@ public final class CausalRegisters {
                     to = middle;
                 }
             }
-            boolean later = last != NOBODY && last != saw && (saw == NOBODY || based(last)[client[saw]] > turn[saw]);
+            boolean later = last != NONE && last != saw && (saw == NONE || based(last)[client[saw]] > turn[saw]);
             if (later) {
                 return last;
             }
         }
-        return NOBODY;
+        return NONE;
     }
 }

@@ -9,46 +9,50 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A search over an object that holds one value: states are values, numbered, and operations are what they require, refuse and
- * leave. That can be seen ahead, which most of {@link Reduction} rests on.
+ * A search problem for an object that holds one value. States are value numbers, and each operation is described by the
+ * values that it requires, refuses and leaves. This allows the lookahead on which most {@link Reduction}s rely.
  */
 final class CellProblem extends Problem {
-    /** Stands for no value where an operation requires, refuses or leaves none. */
+    /** Means that an operation does not require, refuse or leave a value. */
     static final int NONE = -1;
 
-    /** By operation: the only value it can happen on, the one it cannot, the one it leaves; or {@link #NONE}. */
+    /**
+     * For each operation: the value that it requires, the value that it refuses and the value that it writes, or
+     * {@link #NONE}.
+     */
     int[] requires;
 
     int[] refuses;
     int[] leaves;
 
-    /** How many values there are. The number itself is the state of {@link Reduction#DEAD_VALUES}. */
+    /** The number of values. This number also serves as the merged state of {@link Reduction#DEAD_VALUES}. */
     int values;
 
-    /** By value: the time of the last invocation that requires or refuses it, -1 if none does. */
+    /** For each value, the time of the last invocation that requires or refuses it, or -1. */
     final int[] lastObserved;
 
-    /** By value: how many operations leave it, the beginning of the history counted as one. */
+    /** For each value, the number of operations that write it. The initial state counts as one. */
     private int[] writers;
 
-    /** The time of the last invocation that refuses a value, -1 if none does. */
+    /** The time of the last invocation that refuses a value, or -1. */
     final int lastRefused;
 
-    /** By value: the time of the last invocation, of those that need it, that answer by the horizon; -1 if there is none. */
+    /** For each value, the time of the last invocation that requires it and completes by the horizon, or -1. */
     int[] lastNeeded;
 
     /**
-     * By operation that changes the value it requires: the time of the last invocation before it completes of one that leaves that
-     * value, -1 if there is none. Empty if there are no such operations, or if that is not known ahead.
+     * For each operation that replaces the value that it requires: the time of the last invocation of a write of that
+     * value before the operation completes, or -1. Empty if there are no such operations, or if lookahead is not
+     * possible.
      */
     private int[] renewed = new int[0];
 
     private int needBy = Columns.NEVER;
 
-    /** Whether an operation that answers changes the value it requires. */
+    /** Whether some successful operation replaces the value that it requires. */
     private boolean swaps;
 
-    /** How many operations there are, if this {@link #seesAhead}. */
+    /** The number of operations, if {@link #seesAhead} is true. */
     private final int size;
 
     private final CellModel model;
@@ -66,7 +70,7 @@ final class CellProblem extends Problem {
             fill(operation, columns.operations[operation]);
         }
         for (int failed = size; failed < columns.operations.length; failed++) {
-            model.access(columns.operations[failed]); // refuses it if it is malformed
+            model.access(columns.operations[failed]); // throws if the operation is malformed
         }
         values = numbers.size();
         writers = new int[values];
@@ -142,7 +146,7 @@ final class CellProblem extends Problem {
         int refused = number(access.refuses());
         int left = number(access.leaves());
         requires[operation] = required;
-        // a value that is required is no other one
+        // Requiring one value makes it redundant to refuse another.
         refuses[operation] = required != NONE && required != refused ? NONE : refused;
         leaves[operation] = left == required ? NONE : left;
         reads[operation] = leaves[operation] == NONE;
@@ -153,7 +157,10 @@ final class CellProblem extends Problem {
         return cell == null ? NONE : numbers.of(cell.value());
     }
 
-    /** Notes who looks for what, who needs it, and who leaves what. Returns the last time a value is refused. */
+    /**
+     * Indexes the operations that observe, need and write each value. Returns the last time at which a value is
+     * refused.
+     */
     private int observe() {
         int refused = -1;
         for (int operation = 0; operation < size; operation++) {
@@ -221,14 +228,14 @@ final class CellProblem extends Problem {
     }
 
     /**
-     * Whether {@code operation}, which is open at {@code time} and answers, changes what it requires, and none that leaves this
-     * is invoked after that before it completes.
+     * Returns whether a successful operation that is open at {@code time} replaces the value that it requires, and no
+     * further write of that value is invoked before it completes.
      */
     boolean isLastChance(int operation, int time) {
         return leaves[operation] != NONE && renewed.length > 0 && renewed[operation] <= time;
     }
 
-    /** Sets the horizon: from now on only operations that complete by then count as needing values. */
+    /** Sets the horizon. Only operations that complete by then count as needing a value. */
     void needBy(int horizon) {
         if (horizon == needBy) {
             return;
@@ -244,9 +251,9 @@ final class CellProblem extends Problem {
     }
 
     /**
-     * A time up to which the history has no order either, if there is none up to {@code horizon} because a search with that horizon
-     * failed at {@code time}: all that the search left out, it would have left out with this one as horizon. It is {@code time}
-     * itself if nothing later misled the search.
+     * Given that a search with {@code horizon} failed at {@code time}, returns an earlier horizon up to which the
+     * history also has no order. Everything that the search pruned would also have been pruned with that horizon. The
+     * result is {@code time} itself if no later operation influenced the search.
      */
     int misleading(int time, int horizon) {
         int[] later = new int[values];
@@ -273,7 +280,7 @@ final class CellProblem extends Problem {
         return last;
     }
 
-    /** An operation that is still to come needs the value at any time before; one that is open may have happened. */
+    /** A future operation needs the value at all earlier times, whereas an open one may already have taken effect. */
     private static int misleading(int value, int[] later, int[] open) {
         return later[value] == Columns.NEVER ? open[value] : later[value];
     }
@@ -282,7 +289,7 @@ final class CellProblem extends Problem {
         return completed[operation] != Columns.NEVER;
     }
 
-    /** By value: whether it may have been left before {@code time}. */
+    /** Returns, for each value, whether it may have been written before {@code time}. */
     boolean[] leftBefore(int time) {
         boolean[] left = new boolean[values];
         left[initial] = true;
@@ -294,22 +301,22 @@ final class CellProblem extends Problem {
         return left;
     }
 
-    /** Whether only one operation leaves {@code value}, or none but the beginning. */
+    /** Returns whether a value has at most one writer, counting the initial state. */
     boolean isUnique(int value) {
         return writers[value] <= 1;
     }
 
-    /** Whether {@code operation} writes, whatever it finds, if it happens at all. */
+    /** Returns whether an operation writes without requiring a particular value. */
     boolean overwrites(int operation) {
         return leaves[operation] != NONE && requires[operation] == NONE;
     }
 
-    /** Whether the write {@code other} can happen just before {@code operation}, unseen, where that can happen. */
+    /** Returns whether the write {@code other} can take effect unobserved immediately before {@code operation}. */
     boolean hides(int operation, int other) {
         return overwrites(operation) && refuses[operation] != leaves[other];
     }
 
-    /** Whether {@code operation} only writes. */
+    /** Returns whether an operation writes without any precondition. */
     boolean isBlind(int operation) {
         return overwrites(operation) && refuses[operation] == NONE;
     }

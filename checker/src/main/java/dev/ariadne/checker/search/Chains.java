@@ -4,60 +4,62 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What real time allows of values that are each written once: the zones of Gibbons and Korach (1997, §4), kept while completions
- * happen, and with chains of values in place of single ones.
+ * Decides whether real time allows an order for values that are each written once. This is the zone method of Gibbons
+ * and Korach (1997, §4), maintained incrementally and extended from single values to chains of values.
  *
- * <p>A <i>place</i> is a value with the operation that wrote it and those that saw it. Of some values it is known which one they
- * follow directly; such places form a <i>chain</i>. As no value comes back, nothing else happens between the operations of a
- * chain, and they come place after place, in each the writer first. So there is an order if and only if
+ * <p>A <i>place</i> is a value together with its writer and its readers. Places whose values are known to follow each
+ * other directly form a <i>chain</i>. No value recurs, so the operations of a chain are contiguous in any valid order:
+ * place by place, each starting with its writer. A valid order therefore exists if and only if both of these hold:
  *
- * <ol>
- *   <li>no operation of a place completed before one of an earlier place of its chain, or the writer of its own, was invoked, and
- *   <li>the chains can be put in a row: with {@code first} the first completion among a chain's operations and {@code last} their
- *       last invocation, A has to precede B exactly if {@code first(A) < last(B)}, and this relation has no cycle.
- * </ol>
+ * <ul>
+ *   <li>No operation of a place completed before the invocation of its writer, or of an operation in an earlier place
+ *       of its chain.
+ *   <li>The chains can be ordered. Let {@code first} be the first completion and {@code last} the last invocation in a
+ *       chain. A must precede B exactly if {@code first(A) < last(B)}, and this relation must be acyclic.
+ * </ul>
  *
- * <p>If it has a cycle, it has one of two. Of a shortest one that is longer take A with the least {@code first}, and P and Q such
- * that P → Q → A: {@code first(A) < first(P) < last(Q)}, so A → Q as well.
+ * <p>If the relation has a cycle, it has one of length two. Otherwise take a shortest cycle, its chain A with the least
+ * {@code first}, and P → Q → A. Then {@code first(A) < first(P) < last(Q)}, so A → Q as well.
  *
- * <p>So look for A and B with {@code first(A) < last(B)} and {@code first(B) < last(A)}. Let {@code first(A)} be the earlier: then
- * {@code first(B)} lies between {@code first(A)} and {@code last(A)}. Call this, where {@code last} is later than {@code first}, the
- * chain's <i>zone</i>. While completions happen, {@code last} grows, and zones with it. {@link #raise} looks at what a zone of A newly
- * covers: at the {@code first} of another chain B there is a cycle if {@code last(B)} is after {@code first(A)}; if it is not yet,
- * A is noted as the {@link #cover} of B, for when {@code last(B)} grows in turn. As long as there is no cycle, zones do not
- * overlap, so that each completion is looked at once. All is linear but for the search in {@link Firsts}.
+ * <p>It therefore suffices to find A and B with {@code first(A) < last(B)} and {@code first(B) < last(A)}. If
+ * {@code first(A)} is the earlier one, {@code first(B)} lies between {@code first(A)} and {@code last(A)}. That
+ * interval, if it is not empty, is the chain's <i>zone</i>. With each completion, {@code last} may grow, and the zone
+ * with it. {@link #raise} scans the part that A's zone newly covers. If it contains the {@code first} of another chain
+ * B, there is a cycle when {@code last(B)} is after {@code first(A)}. Otherwise A is recorded as the {@link #cover} of
+ * B, to be checked when {@code last(B)} grows. Zones do not overlap while there is no cycle, so each completion is
+ * scanned once. The total time is linear, except for the binary search in {@link Firsts}.
  *
- * <p>All times are those of {@link Completions}. Value 0 is the initial one, written before all.
+ * <p>All times are those of {@link Completions}. Value 0 is the initial value, which precedes all others.
  */
 final class Chains {
     private static final int NONE = -1;
     private static final int NEVER = Integer.MAX_VALUE;
 
-    /** By value: the chain it is in, which has the number of its first value; {@code NONE} while the value is not in use. */
+    /** The chain of each value, identified by its first value, or {@code NONE} while the value is not in use. */
     private final int[] chain;
 
-    /** By value in use: its position in the chain. */
+    /** The position of each value in its chain. */
     private final int[] place;
 
-    /** By value: the next one in the chain, or {@code NONE}. */
+    /** The next value in each value's chain, or {@code NONE}. */
     private final int[] successor;
 
-    /** By chain: the first completion among its operations, {@code NEVER} if none has completed. */
+    /** The first completion in each chain, or {@code NEVER} if none of its operations has completed. */
     private final int[] first;
 
-    /** By chain: the last invocation among its operations that completed and its writers. */
+    /** The last invocation among each chain's writers and completed operations. */
     private final int[] last;
 
     /**
-     * By chain: of the others whose zones cover a {@code first} that it has or had, the one with the earliest; or {@code NONE}.
-     * Invariant: {@code last} is not after the {@code first} of that one, which it has to precede.
+     * For each chain, the earliest other chain whose zone covers its current or former {@code first}, or {@code NONE}.
+     * Invariant: the chain's {@code last} is not after that chain's {@code first}, because it must precede that chain.
      */
     private final int[] cover;
 
-    /** By completion: the chain, or a former chain that is now part of it, of which it was the first; or {@code NONE}. */
+    /** For each completion, the chain of which it was the first, or {@code NONE}. Updated when chains are joined. */
     private final int[] firstAt;
 
-    /** By chain of more than one value: when its places were first completed. */
+    /** For each chain with several values, the first completions of its places. */
     private final @Nullable Firsts[] firsts;
 
     Chains(int values, int completions) {
@@ -84,18 +86,18 @@ final class Chains {
         return chain[value] != NONE;
     }
 
-    /** Whether {@code value} is a chain that nothing precedes or follows. */
+    /** Returns whether a value forms a chain by itself. */
     boolean alone(int value) {
         return chain[value] == value && successor[value] == NONE;
     }
 
-    /** A value not in use becomes a chain of its own; its writer was invoked at {@code invoked}. */
+    /** Starts a new chain for an unused value whose writer was invoked at {@code invoked}. */
     void begin(int value, int invoked) {
         chain[value] = value;
         last[value] = invoked;
     }
 
-    /** The value of a chain of its own is now known to follow {@code before}. False if that leaves no order. */
+    /** Appends a single-value chain directly after {@code before}. Returns false if no valid order remains. */
     boolean follow(int before, int value) {
         if (successor[before] != NONE) {
             return false;
@@ -118,8 +120,8 @@ final class Chains {
     }
 
     /**
-     * An operation that wrote or saw a value in use completes as the {@code completed}-th, having been invoked at
-     * {@code invoked}. False if that leaves no order.
+     * Records that a writer or reader of a value in use, invoked at {@code invoked}, is completion number
+     * {@code completed}. Returns false if no valid order remains.
      */
     boolean complete(int value, int invoked, int completed) {
         int in = chain[value];
@@ -137,7 +139,10 @@ final class Chains {
         return raise(in, invoked);
     }
 
-    /** Lets the last invocation of {@code grown} be at least {@code invoked}; false if it then precedes a chain that precedes it. */
+    /**
+     * Raises the last invocation of chain {@code grown} to at least {@code invoked}. Returns false if that creates a
+     * cycle.
+     */
     private boolean raise(int grown, int invoked) {
         int from = last[grown];
         int to = Math.max(from, invoked);
@@ -176,16 +181,16 @@ final class Chains {
     }
 
     /**
-     * By value: where it comes in a row of all chains, {@code -1} if it is not in use. The chains are in order of the earlier of their
-     * {@code first} and {@code last}: if A has to precede B, {@code first(A)} comes before {@code last(B)}, and {@code last(A)}
-     * before {@code first(B)}, as B does not have to precede A.
+     * Returns the position of each value in a valid order of all chains, or -1 for an unused value. Chains are sorted
+     * by the earlier of {@code first} and {@code last}. This is valid because, if A must precede B, {@code first(A)} is
+     * before {@code last(B)}, and {@code last(A)} is before {@code first(B)} since B need not precede A.
      */
     int[] row() {
         long[] beginnings = new long[chain.length];
         int chains = 0;
         for (int value = 0; value < chain.length; value++) {
             if (chain[value] == value) {
-                // an invocation comes before the completion of the same number
+                // An invocation precedes the completion with the same number.
                 long beginning = Math.min(2L * first[value] + 1, 2L * last[value]);
                 beginnings[chains++] = beginning << Integer.SIZE | value;
             }
@@ -202,11 +207,11 @@ final class Chains {
     }
 
     /**
-     * The first completions of a chain's places, as far as they matter: of two, the earlier in time and further down the chain says
-     * more about all places before both.
+     * The first completions of a chain's places. An entry is dropped if another is both earlier in time and later in
+     * the chain, because that entry constrains the preceding places more.
      */
     private static final class Firsts {
-        /** Invariant: both strictly increase. */
+        /** Invariant: both arrays strictly increase. */
         private int[] places = new int[4];
 
         private int[] completions = new int[4];
@@ -227,7 +232,7 @@ final class Chains {
             completions[size++] = completion;
         }
 
-        /** The first completion of an operation in a place after that one. */
+        /** Returns the first completion in any later place. */
         int after(int place) {
             int found = Arrays.binarySearch(places, 0, size, place + 1);
             int next = found < 0 ? -found - 1 : found;

@@ -6,26 +6,26 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One object's operations as columns: those that did not fail, numbered in order of invocation, and their events, numbered in
- * order of time. Invocations and completions of the same object only: times count its own events.
+ * One object's operations in columnar form. Operations that did not fail are numbered in order of invocation. A "time"
+ * is an index into this object's own events.
  */
 final class Columns {
-    /** The completion of what has none. */
+    /** The completion time of an indeterminate operation. */
     static final int NEVER = Integer.MAX_VALUE;
 
-    /** By number; after them those that failed, the last one first. */
+    /** The operations by number, followed by the failed ones in reverse order. */
     final Operation[] operations;
 
-    /** How many take part. */
+    /** The number of operations that did not fail. */
     final int size;
 
-    /** By time: a number for its invocation, its complement for its completion. */
+    /** The event at each time: the operation's number for an invocation, or its bitwise complement for a completion. */
     final int[] events;
 
-    /** By number: the time of the invocation. */
+    /** The invocation time of each operation. */
     final int[] invoked;
 
-    /** By number: the time of the completion; {@link #NEVER} if the outcome is unknown. */
+    /** The completion time of each operation, or {@link #NEVER}. */
     final int[] completed;
 
     Columns(List<Operation> all) {
@@ -62,7 +62,10 @@ final class Columns {
         completed = to;
     }
 
-    /** Counts the events before each. False if two have the same number, which only a history made by hand can say. */
+    /**
+     * Converts event numbers to times by ranking. Returns false on duplicate event numbers, which only a hand-made
+     * history has.
+     */
     private boolean rank(int[] from, int[] to, int last) {
         Ranks ranks = new Ranks(from[0], last);
         for (int number = 0; number < size; number++) {
@@ -85,7 +88,7 @@ final class Columns {
         return true;
     }
 
-    /** The same for an object that has few of the recording's events. */
+    /** Converts event numbers to times by sorting, for an object with only a small share of the history's events. */
     private void sort(int[] from, int[] to) {
         long[] keys = new long[events.length];
         int next = 0;
@@ -111,7 +114,7 @@ final class Columns {
         return completed[number] != NEVER;
     }
 
-    /** The number in the recording of the completion at {@code time}. */
+    /** Returns the history's event number for the completion at {@code time}. */
     int recorded(int time) {
         return operations[~events[time]].deadline();
     }

@@ -4,14 +4,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one object, counted in completions: a completion is known by how many came before it, an invocation by how many
- * completions did, and completion {@code k} precedes an invocation exactly if {@code k} is less than the invocation's count.
+ * Measures one object's time in completions. The time of any event is the number of completions before it, so
+ * completion {@code k} precedes an invocation exactly if {@code k} is less than the invocation's time.
  */
 final class Completions {
-    /** The numbers of those that answered, in order of completion. */
+    /** The numbers of the successful operations, in order of completion. */
     private final int[] order;
 
-    /** By operation: how many completed before it was invoked. */
+    /** For each operation, the number of completions before its invocation. */
     private final int[] before;
 
     private Completions(int[] order, int[] before) {
@@ -20,8 +20,8 @@ final class Completions {
     }
 
     /**
-     * Orders operations that are numbered by invocation; {@code completed} is {@code Integer.MAX_VALUE} for those that never
-     * answered. Null if two answered at the same event, which only a history made by hand can say.
+     * Orders operations that are numbered by invocation. {@code completed} is {@code Integer.MAX_VALUE} for operations
+     * without a response. Returns null if two complete at the same event, which happens only in a hand-made history.
      */
     static @Nullable Completions of(int[] invoked, int[] completed) {
         int first = invoked.length == 0 ? 0 : invoked[0];
@@ -89,12 +89,12 @@ final class Completions {
         return order.length;
     }
 
-    /** The operation that is the {@code k}-th to complete. */
+    /** Returns the operation that completes {@code k}-th. */
     int operation(int k) {
         return order[k];
     }
 
-    /** How many completed before that operation was invoked. */
+    /** Returns the number of completions before an operation's invocation. */
     int before(int operation) {
         return before[operation];
     }

@@ -3,50 +3,52 @@ package dev.ariadne.checker.search;
 import java.util.Arrays;
 
 /**
- * A set of configurations, each a row of columns: which operations are used and which are owed, as bits by place, the state, and
- * the node of {@link Arena} that tells how it was reached. Only minimal ones are kept, see {@link Reduction#ANTICHAIN}; rows
- * that others make superfluous stay, marked, until {@link #clear}.
+ * A set of configurations, stored as rows of parallel arrays. A row has a state, a bit mask of used operations, a bit
+ * mask of owed operations, and the {@link PathTree} node that records how it was reached. Masks are indexed by slot.
+ *
+ * <p>Only minimal configurations are kept; see {@link Reduction#ANTICHAIN}. A dominated row is marked as superfluous
+ * and stays until {@link #clear}.
  */
 final class Configurations {
-    /** In the state column: this row is superfluous. */
+    /** The state of a row that another row dominates. */
     private static final int SUPERFLUOUS = -2;
 
-    /** Up to so many rows are looked through one by one. */
+    /** Up to this many rows are searched linearly. */
     private static final int FEW = 12;
 
-    /** With how many of the latest rows of its state a new one is compared. */
+    /** A new row is compared with at most this many recent rows of the same state. */
     private static final int COMPARED = 48;
 
     private final boolean minimal;
 
     /**
-     * Whether it blurs: of each state there is one row, which uses and owes only what all that were added do. By {@link
-     * Reduction#ANTICHAIN} what follows any of them can follow it; other things, too.
+     * Whether to over-approximate ("blur") by keeping one row per state, whose masks are the intersection of all added
+     * ones. By {@link Reduction#ANTICHAIN}, that row allows every continuation of the added ones, and possibly more.
      */
     private boolean blurring;
 
-    /** How many words a mask has. */
+    /** The number of words in a mask. */
     private int words;
 
-    /** By row: the words of what is used, then those of what is owed. */
+    /** For each row, the mask of used operations followed by the mask of owed operations. */
     long[] masks;
 
     int[] states = new int[FEW];
     int[] nodes = new int[FEW];
 
-    /** Rows, superfluous ones counted. */
+    /** The number of rows, including superfluous ones. */
     int size;
 
-    /** Rows that are not superfluous. */
+    /** The number of rows that are not superfluous. */
     int live;
 
-    /** Row + 1 of each configuration by open addressing, used beyond {@link #FEW} rows. */
+    /** An open-addressing table of row + 1, used for more than {@link #FEW} rows. */
     private int[] index = new int[0];
 
-    /** By open addressing: the state and the latest row of it + 1, in two ints. */
+    /** An open-addressing table of pairs: a state, and its latest row + 1. */
     private int[] latest = new int[0];
 
-    /** By row: the row of the same state before it + 1. */
+    /** For each row, the previous row with the same state + 1. */
     private int[] before = new int[0];
 
     private boolean indexed;
@@ -63,14 +65,14 @@ final class Configurations {
         indexed = false;
     }
 
-    /** Empties it, for masks of so many words. */
+    /** Removes all rows and sets the number of words in a mask. */
     void reset(int ofWords) {
         clear();
         words = ofWords;
         masks = new long[2 * words * states.length];
     }
 
-    /** Says whether it blurs from now on. */
+    /** Enables or disables {@link #blurring} for rows that are added later. */
     void setBlurring(boolean blurs) {
         blurring = blurs;
     }
@@ -79,12 +81,12 @@ final class Configurations {
         return states[row] != SUPERFLUOUS;
     }
 
-    /** Where the words of a row begin. */
+    /** Returns the offset of a row in {@link #masks}. */
     int offset(int row) {
         return 2 * words * row;
     }
 
-    /** Adds what {@code mask} and {@code state} say unless it is superfluous. Returns its row, or -1. */
+    /** Adds a configuration unless it is dominated. Returns its row, or -1. */
     int add(long[] mask, int state) {
         if (size >= FEW) {
             return addIndexed(mask, state);
@@ -103,7 +105,7 @@ final class Configurations {
         return append(mask, 0, state);
     }
 
-    /** Whether that row makes {@code mask}, of the same state, superfluous. */
+    /** Returns whether a row dominates {@code mask}, assuming equal states. */
     private boolean covers(int row, long[] mask) {
         int offset = offset(row);
         for (int word = 0; word < 2 * words; word++) {
@@ -136,7 +138,7 @@ final class Configurations {
         }
     }
 
-    /** Adds a row of {@code other} as it is. */
+    /** Appends a row of {@code other} without checking for dominance. */
     void push(Configurations other, int row) {
         int added = append(other.masks, other.offset(row), other.states[row]);
         nodes[added] = other.nodes[row];
@@ -157,14 +159,14 @@ final class Configurations {
         return size++;
     }
 
-    // ---- many rows
+    // ---- indexed lookup
 
     private int addIndexed(long[] mask, int state) {
         if (!indexed || 2 * size >= index.length) {
             reindex();
         }
-        int place = find(mask, state);
-        if (index[place] != 0) {
+        int slot = find(mask, state);
+        if (index[slot] != 0) {
             return -1;
         }
         int head = latest(state);
@@ -177,37 +179,37 @@ final class Configurations {
                 }
                 if (blurring) {
                     blur(mask, row);
-                    place = find(mask, state);
+                    slot = find(mask, state);
                 }
                 dropIfCovered(row, mask);
             }
         }
         int row = append(mask, 0, state);
-        enter(row, state, place, head);
+        enter(row, state, slot, head);
         return row;
     }
 
-    /** The place in the index where that configuration is or would be. */
+    /** Returns the position in the index that holds this configuration, or at which it would be inserted. */
     private int find(long[] mask, int state) {
-        int place = hash(mask, 0, state) & (index.length - 1);
-        while (index[place] != 0 && !isRow(index[place] - 1, mask, state)) {
-            place = (place + 1) & (index.length - 1);
+        int slot = hash(mask, 0, state) & (index.length - 1);
+        while (index[slot] != 0 && !isRow(index[slot] - 1, mask, state)) {
+            slot = (slot + 1) & (index.length - 1);
         }
-        return place;
+        return slot;
     }
 
-    /** The place in {@link #latest} of that state. */
+    /** Returns the position of a state in {@link #latest}. */
     private int latest(int state) {
         int mask = latest.length / 2 - 1;
-        int place = ((state * 0x9E3779B9) >>> 7) & mask;
-        while (latest[2 * place + 1] != 0 && latest[2 * place] != state) {
-            place = (place + 1) & mask;
+        int slot = ((state * 0x9E3779B9) >>> 7) & mask;
+        while (latest[2 * slot + 1] != 0 && latest[2 * slot] != state) {
+            slot = (slot + 1) & mask;
         }
-        return 2 * place;
+        return 2 * slot;
     }
 
-    private void enter(int row, int state, int place, int head) {
-        index[place] = row + 1;
+    private void enter(int row, int state, int slot, int head) {
+        index[slot] = row + 1;
         before[row] = latest[head + 1];
         latest[head] = state;
         latest[head + 1] = row + 1;
@@ -235,7 +237,7 @@ final class Configurations {
         return (int) (hash ^ (hash >>> 32));
     }
 
-    /** Makes the index anew, with room for as many rows again. */
+    /** Rebuilds the index with capacity for at least twice the current rows. */
     private void reindex() {
         int length = Integer.highestOneBit(size) * 8;
         if (index.length < length || index.length > 8 * length) {
@@ -250,28 +252,28 @@ final class Configurations {
         for (int row = 0; row < size; row++) {
             int state = states[row];
             if (state != SUPERFLUOUS) {
-                int place = hash(masks, offset(row), state) & (index.length - 1);
-                while (index[place] != 0) {
-                    place = (place + 1) & (index.length - 1);
+                int slot = hash(masks, offset(row), state) & (index.length - 1);
+                while (index[slot] != 0) {
+                    slot = (slot + 1) & (index.length - 1);
                 }
-                enter(row, state, place, latest(state));
+                enter(row, state, slot, latest(state));
             }
         }
     }
 
-    // ---- as a stack
+    // ---- use as a stack
 
     int words() {
         return words;
     }
 
-    /** Leaves the first so many rows, all live. */
+    /** Keeps only the first {@code count} rows, which must all be live. */
     void keepFirst(int count) {
         size = count;
         live = count;
     }
 
-    /** Leaves one row alone, which is live. */
+    /** Keeps only one row, which must be live. */
     void keepOnly(int row) {
         size = row + 1;
         dropFirst(row);
@@ -279,7 +281,7 @@ final class Configurations {
         indexed = false;
     }
 
-    /** Takes away the first so many rows, all live. */
+    /** Removes the first {@code count} rows, which must all be live. */
     void dropFirst(int count) {
         if (count == 0) {
             return;
@@ -291,24 +293,24 @@ final class Configurations {
         System.arraycopy(masks, 2 * words * count, masks, 0, 2 * words * size);
     }
 
-    // ---- one bit in all rows
+    // ---- single slots
 
-    /** Sets the bit that says that the operation at {@code place} is owed. */
-    void owe(int row, int place) {
-        masks[offset(row) + words + (place >> 6)] |= 1L << place;
+    /** Marks the operation in {@code slot} as owed. */
+    void owe(int row, int slot) {
+        masks[offset(row) + words + (slot >> 6)] |= 1L << slot;
     }
 
-    /** Sets the bit that says that the operation at {@code place} is used. */
-    void use(int row, int place) {
-        masks[offset(row) + (place >> 6)] |= 1L << place;
+    /** Marks the operation in {@code slot} as used. */
+    void use(int row, int slot) {
+        masks[offset(row) + (slot >> 6)] |= 1L << slot;
     }
 
-    boolean uses(int row, int place) {
-        return (masks[offset(row) + (place >> 6)] & 1L << place) != 0;
+    boolean uses(int row, int slot) {
+        return (masks[offset(row) + (slot >> 6)] & 1L << slot) != 0;
     }
 
-    boolean owes(int row, int place) {
-        return (masks[offset(row) + words + (place >> 6)] & 1L << place) != 0;
+    boolean owes(int row, int slot) {
+        return (masks[offset(row) + words + (slot >> 6)] & 1L << slot) != 0;
     }
 
     void copyOf(Configurations other) {
@@ -326,18 +328,18 @@ final class Configurations {
         System.arraycopy(other.masks, 0, masks, 0, 2 * words * size);
     }
 
-    /** Forgets the operation at {@code place} in every row. Rows may become equal by that, which the next search mends. */
-    void forget(int place) {
-        long others = ~(1L << place);
+    /** Clears {@code slot} in every row. This may create duplicates, which the next expansion removes. */
+    void forget(int slot) {
+        long others = ~(1L << slot);
         for (int row = 0; row < size; row++) {
-            int word = offset(row) + (place >> 6);
+            int word = offset(row) + (slot >> 6);
             masks[word] &= others;
             masks[word + words] &= others;
         }
         indexed = false;
     }
 
-    /** Makes room for so many words. */
+    /** Increases the number of words in a mask. */
     void widen(int wider) {
         long[] wide = new long[2 * wider * states.length];
         for (int row = 0; row < size; row++) {

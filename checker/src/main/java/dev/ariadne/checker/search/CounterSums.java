@@ -11,12 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters that only go up, or only down. Then the sums that were seen tell the order of the reads, and what is left is which
- * additions make the difference between one and the next: {@link SumSteps}. That is as hard as finding some of many numbers that have a
- * given sum, so this gives up after so many steps; where few numbers are open at once it is soon found.
+ * The fast path for counters that only increase or only decrease. The observed sums then determine the order of the
+ * reads, and {@link SumSteps} finds the additions that account for each difference. That is the subset sum problem, so
+ * this path gives up when its budget runs out. It is fast when few additions are open at once.
  */
 final class CounterSums implements FastPath {
-    /** Beyond it sums are not counted. */
+    /** This path does not handle larger sums. */
     private static final BigInteger SUM_MAX = BigInteger.ONE.shiftLeft(40);
 
     private static final int NEVER = Integer.MAX_VALUE;
@@ -56,17 +56,17 @@ final class CounterSums implements FastPath {
         return ObjectVerdict.linearizable(terms.count, steps.taken(), ordered ? steps.order(operations) : List.of());
     }
 
-    /** The operations as numbers. */
+    /** The operations in numeric form. */
     static final class Terms {
         final int[] invoked;
 
-        /** The event, {@code Integer.MAX_VALUE} unless its answer is known. */
+        /** The completion event, or {@code Integer.MAX_VALUE} for an operation without a response. */
         final int[] completed;
 
-        /** What is added, counted in the direction in which the sum goes; 0 for what adds nothing. */
+        /** The amount added, negated for a decreasing counter, or 0. */
         final long[] adds;
 
-        /** By operation: whether it saw a sum, and which, counted from the first one. */
+        /** Whether each operation read a sum. {@link #sees} has that sum, relative to the initial one. */
         final boolean[] reads;
 
         final long[] sees;
@@ -80,7 +80,7 @@ final class CounterSums implements FastPath {
             sees = new long[size];
         }
 
-        /** False if the sum goes up and down, or too far. */
+        /** Returns false if the counter moves in both directions or a number is too large. */
         private boolean addAll(SumModel sum, List<Operation> operations) {
             int direction = 0;
             for (int number = 0; number < invoked.length; number++) {

@@ -4,17 +4,23 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import java.util.List;
 
-/** A way to decide linearizability. Deterministic: the same arguments give the same verdict, steps included. */
+/**
+ * An algorithm that decides linearizability. It is deterministic: the same arguments give the same verdict and step
+ * count.
+ */
 @FunctionalInterface
 public interface Engine {
     /**
-     * The verdict on the operations of one object, in order of invocation, {@code FAIL} ones included.
+     * Checks the operations of one object. They are in order of invocation and include failed ones.
      *
-     * @throws IllegalArgumentException if this engine cannot judge the model
+     * @throws IllegalArgumentException if this engine does not support the model
      */
     <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits);
 
-    /** Whether {@link #check} shows {@code model} every operation before it searches, so that no malformed one is overlooked. */
+    /**
+     * Returns whether {@link #check} passes every operation to {@code model} before it searches, and so detects all
+     * malformed ones.
+     */
     default boolean showsAll(Model<?> model) {
         return false;
     }

@@ -4,67 +4,67 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a {@link Frontier} across a completion: from the configurations before it, through those that sequences of available
- * operations reach, to those in which the operation that completes is over.
+ * Moves a {@link Frontier} across one completion. Starting from the configurations before the completion, it linearizes
+ * sequences of open operations until the completing operation is finished.
  */
 final class Expansion {
-    private static final int NOBODY = Places.NOBODY;
-    private static final int ANYBODY = -2;
+    private static final int NONE = Slots.NONE;
+    private static final int ANY = -2;
 
     private Problem problem;
 
-    /** The problem, if it is one; most reductions are for these. */
+    /** The problem if it is a {@link CellProblem}, or null. Most reductions apply only to cells. */
     private @Nullable CellProblem cells;
 
     private final boolean unseenWrites;
     private final boolean deadValues;
     private final boolean neededValues;
 
-    private final Places places;
-    private final @Nullable Arena arena;
+    private final Slots slots;
+    private final @Nullable PathTree arena;
 
-    /** As many words as a mask of {@link #places} has. */
+    /** The number of words in a mask of {@link #slots}. */
     private int words = 1;
 
-    // ---- the completion, see {@link #begin}
+    // ---- inputs, set by begin()
 
     private Configurations before;
     private int operation;
-    private int place;
+    private int slot;
     private int time;
 
-    // ---- what comes of it
+    // ---- results and working state
 
-    /** Those in which the operation is over. */
+    /** The configurations in which the operation is finished. */
     private Configurations next;
 
-    /** Those on the way to {@link #next}. */
+    /** The intermediate configurations on the way to {@link #next}. */
     private final Configurations seen;
 
-    /** The configuration that is being made: what is used, then what is owed. */
+    /** The configuration under construction: the used mask followed by the owed mask. */
     private long[] made = new long[2];
 
-    /** Who waits for a value in the configuration that is being expanded, if that is known yet. */
+    /** The operations that wait for a value in the current configuration. Valid if {@link #waitingKnown} is true. */
     private long[] waiting = new long[1];
 
-    /** Who refuses a value in it, so that another has to be there. */
+    /** The operations that refuse a value in the current configuration, and so need a different one. */
     private long[] refusing = new long[1];
 
     private boolean waitingKnown;
 
-    /** Whether what has answered may be neither used nor owed, since some configurations were blurred. */
+    /** Whether configurations were blurred, so that a successful operation may be neither used nor owed. */
     private boolean blurred;
 
     private long budget;
     private long steps;
 
-    Expansion(Problem problem, EnumSet<Reduction> reductions, Places places, long budget, @Nullable Arena arena) {
+    Expansion(Problem problem, EnumSet<Reduction> reductions, Slots slots, long budget, @Nullable PathTree arena) {
         this.problem = problem;
         this.cells = problem instanceof CellProblem these ? these : null;
         unseenWrites = cells != null && reductions.contains(Reduction.UNSEEN_WRITES);
         deadValues = cells != null && reductions.contains(Reduction.DEAD_VALUES);
         neededValues = cells != null && reductions.contains(Reduction.NEEDED_VALUES);
-        this.places = places;
+        this.slots = slots;
         this.budget = budget;
         this.arena = arena;
         boolean minimal = reductions.contains(Reduction.ANTICHAIN);
@@ -77,12 +77,12 @@ final class Expansion {
         return steps;
     }
 
-    /** May go so many steps in all. */
+    /** Sets the total step budget. */
     void setBudget(long stepsInAll) {
         budget = stepsInAll;
     }
 
-    /** Whether there may be configurations that are none, see {@link Configurations#setBlurring}. */
+    /** Returns whether some configurations may be unreachable; see {@link Configurations#setBlurring}. */
     boolean isBlurred() {
         return blurred;
     }
@@ -91,7 +91,7 @@ final class Expansion {
         blurred = is;
     }
 
-    /** Makes room for so many words, and forgets what it has found. */
+    /** Increases the number of words in a mask, and discards the results so far. */
     void setWords(int wider) {
         words = wider;
         made = new long[2 * words];
@@ -101,36 +101,42 @@ final class Expansion {
         seen.reset(words);
     }
 
-    /** Goes over to a problem with other numbers for states and the same for operations. */
+    /** Switches to a problem with different state numbers and the same operation numbers. */
     void renumber(Problem other) {
         problem = other;
         cells = other instanceof CellProblem these ? these : null;
     }
 
-    /** {@code completing} completes at {@code atTime}, and {@code from} are the configurations then. */
+    /**
+     * Starts the expansion for the completion of {@code completing} at {@code atTime}, from the configurations
+     * {@code from}.
+     */
     void begin(Configurations from, int completing, int atTime) {
         before = from;
         operation = completing;
-        place = places.place(completing);
+        slot = slots.slot(completing);
         time = atTime;
     }
 
-    /** Whether the operation is over in every configuration, and no two become equal by forgetting it. */
+    /**
+     * Returns whether the operation is already finished in every configuration, and clearing its slot creates no
+     * duplicates.
+     */
     boolean isNeedless() {
         for (int row = 0; row < before.size; row++) {
             if (before.isLive(row) && isDue(row)) {
                 return false;
             }
         }
-        return before.live == 1 || places.isEager(place);
+        return before.live == 1 || slots.isEager(slot);
     }
 
-    /** Whether that row owes {@code operation}, or could still make use of it. */
+    /** Returns whether a row owes the completing operation, or could still benefit from it. */
     private boolean isDue(int row) {
-        return before.owes(row, place) || (!places.isEager(place) && !before.uses(row, place) && isWorthwhile(row));
+        return before.owes(row, slot) || (!slots.isEager(slot) && !before.uses(row, slot) && isWorthwhile(row));
     }
 
-    /** Whether some remaining operation may look for the value that the operation leaves. */
+    /** Returns whether some remaining operation may observe the value that the completing operation writes. */
     private boolean isWorthwhile(int row) {
         if (cells == null) {
             return true;
@@ -142,14 +148,14 @@ final class Expansion {
     }
 
     /**
-     * Looks for the configurations in which the operation is over, until there are {@code enough}. Returns false if the budget is
-     * spent.
+     * Finds up to {@code enough} configurations in which the operation is finished. Returns false if the budget runs
+     * out.
      */
     boolean run(int enough) {
         return run(enough, false);
     }
 
-    /** The same, and blurs what it finds: {@link Configurations#setBlurring}. */
+    /** Like {@link #run(int)}, and optionally blurs the results; see {@link Configurations#setBlurring}. */
     boolean run(int enough, boolean blurring) {
         next.clear();
         seen.clear();
@@ -168,19 +174,19 @@ final class Expansion {
         return true;
     }
 
-    /** How many configurations {@link #run} has found, those counted that others made superfluous. */
+    /** Returns the number of configurations that {@link #run} found, including dominated ones. */
     int found() {
         return next.size;
     }
 
-    /** The configurations that {@link #run} has found, in exchange for those it began with. */
+    /** Returns the configurations that {@link #run} found, and takes over the input set for reuse. */
     Configurations take() {
         Configurations found = next;
         next = before;
         return found;
     }
 
-    /** Puts a row where it goes on from: it may be there already, or have some way to go, or both. */
+    /** Adds an input row to the results, to the intermediate configurations, or to both. */
     private void depart(int row) {
         boolean due = isDue(row);
         System.arraycopy(before.masks, before.offset(row), made, 0, 2 * words);
@@ -190,26 +196,24 @@ final class Expansion {
                 seen.nodes[added] = before.nodes[row];
             }
         }
-        if (!before.owes(row, place)) {
-            arrive(before.states[row], row, NOBODY);
+        if (!before.owes(row, slot)) {
+            arrive(before.states[row], row, NONE);
         }
     }
 
-    /** Goes from a row of {@link #seen} to where one more operation leads. Returns false if the budget is spent. */
+    /** Extends a row of {@link #seen} by each candidate operation. Returns false if the budget runs out. */
     private boolean expand(int row, int enough) {
-        int only = neededValues && cells != null ? onlyWayOut(cells, row) : ANYBODY;
+        int only = neededValues && cells != null ? onlyWayOut(cells, row) : ANY;
         int offset = seen.offset(row);
         int state = seen.states[row];
         waitingKnown = false;
         for (int word = 0; word < words; word++) {
-            long candidates = places.occupied[word]
-                    & ~places.eager[word]
-                    & ~seen.masks[offset + word]
-                    & places.content(state, word);
+            long candidates =
+                    slots.occupied[word] & ~slots.eager[word] & ~seen.masks[offset + word] & slots.content(state, word);
             for (; candidates != 0 && next.size < enough && seen.isLive(row); candidates &= candidates - 1) {
                 int candidate = word * Long.SIZE + Long.numberOfTrailingZeros(candidates);
-                boolean mayLeave = only == ANYBODY || only == candidate || problem.reads[places.operationAt[candidate]];
-                if (mayLeave && (candidate == place || isUseful(row, candidate)) && isItsTurn(row, candidate)) {
+                boolean mayLeave = only == ANY || only == candidate || problem.reads[slots.operationAt[candidate]];
+                if (mayLeave && (candidate == slot || isUseful(row, candidate)) && isItsTurn(row, candidate)) {
                     if (steps >= budget) {
                         return false;
                     }
@@ -221,27 +225,30 @@ final class Expansion {
         return true;
     }
 
-    /** The place of the only operation that may leave that row's value, which others need; or {@link #ANYBODY}. */
+    /**
+     * If the row's value is still needed, returns the slot of the only operation that may replace it, or
+     * {@code NONE}. Otherwise returns {@link #ANY}.
+     */
     private int onlyWayOut(CellProblem cells, int row) {
         int state = seen.states[row];
         if (state == cells.values) {
-            return ANYBODY;
+            return ANY;
         }
         boolean unique = cells.isUnique(state);
         if (unique && cells.lastNeeded[state] > time) {
-            return NOBODY;
-        } else if (!unique && places.openWriters[state] > 0) {
-            return ANYBODY;
+            return NONE;
+        } else if (!unique && slots.openWriters[state] > 0) {
+            return ANY;
         }
-        int only = ANYBODY;
+        int only = ANY;
         int owed = seen.offset(row) + words;
         for (int word = 0; word < words; word++) {
-            long needing = places.requiring[state * words + word] & places.answering[word] & seen.masks[owed + word];
+            long needing = slots.requiring[state * words + word] & slots.answering[word] & seen.masks[owed + word];
             for (; needing != 0; needing &= needing - 1) {
                 int needs = word * Long.SIZE + Long.numberOfTrailingZeros(needing);
-                if (unique || cells.isLastChance(places.operationAt[needs], time)) {
-                    if (only != ANYBODY) {
-                        return NOBODY;
+                if (unique || cells.isLastChance(slots.operationAt[needs], time)) {
+                    if (only != ANY) {
+                        return NONE;
                     }
                     only = needs;
                 }
@@ -250,12 +257,12 @@ final class Expansion {
         return only;
     }
 
-    /** False if an operation that is the same should be linearized first: {@link Reduction#EQUALS_IN_TURN}. */
+    /** Returns false if an equivalent operation should be linearized first; see {@link Reduction#EQUALS_IN_TURN}. */
     private boolean isItsTurn(int row, int candidate) {
         boolean owed = seen.owes(row, candidate);
         int offset = seen.offset(row);
         for (int word = 0; word < words; word++) {
-            long before = places.before(candidate, word) & ~seen.masks[offset + word];
+            long before = slots.before(candidate, word) & ~seen.masks[offset + word];
             if ((owed ? before & seen.masks[offset + words + word] : before) != 0) {
                 return false;
             }
@@ -263,18 +270,21 @@ final class Expansion {
         return true;
     }
 
-    /** False if nothing is gained by linearizing {@code candidate} on the way to another: {@link Reduction#UNSEEN_WRITES}. */
+    /**
+     * Returns false if linearizing {@code candidate} before the completing operation gains nothing; see
+     * {@link Reduction#UNSEEN_WRITES}.
+     */
     private boolean isUseful(int row, int candidate) {
         if (!unseenWrites || cells == null) {
             return true;
         }
-        int operation = places.operationAt[candidate];
+        int operation = slots.operationAt[candidate];
         int left = cells.leaves[operation];
         if (left == CellProblem.NONE || (seen.owes(row, candidate) && !cells.isBlind(operation))) {
             return true;
         }
-        if (blurred && seen.owes(row, candidate) && !places.isUnseen(candidate)) {
-            return true; // nothing hides it, and those that needed its value may have come and gone
+        if (blurred && seen.owes(row, candidate) && !slots.isUnseen(candidate)) {
+            return true; // nothing hides it, and the operations that needed its value may already have completed
         }
         if (!waitingKnown) {
             findWaiting(cells, row);
@@ -284,23 +294,23 @@ final class Expansion {
     }
 
     /**
-     * Notes who waits for a value in that row: what is owed, what completes, and what else can lead from one value to another that
-     * somebody waits for: what is lost, or was owed before it was blurred.
+     * Finds the operations that wait for a value in a row. These are the owed ones, the completing one, and
+     * transitively any that turn one value into an awaited one and are indeterminate or were owed before blurring.
      */
     private void findWaiting(CellProblem cells, int row) {
         int offset = seen.offset(row);
         System.arraycopy(seen.masks, offset + words, waiting, 0, words);
-        waiting[place >> 6] |= 1L << place;
+        waiting[slot >> 6] |= 1L << slot;
         findRefusing(cells, row);
         boolean more = true;
         while (more) {
             more = false;
             for (int word = 0; word < words; word++) {
-                long rest = places.leading[word] & ~seen.masks[offset + word] & ~waiting[word];
+                long rest = slots.leading[word] & ~seen.masks[offset + word] & ~waiting[word];
                 for (; rest != 0; rest &= rest - 1) {
-                    int place = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
-                    if (isAwaited(cells.leaves[places.operationAt[place]])) {
-                        waiting[word] |= 1L << place;
+                    int slot = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
+                    if (isAwaited(cells.leaves[slots.operationAt[slot]])) {
+                        waiting[word] |= 1L << slot;
                         more = true;
                     }
                 }
@@ -308,12 +318,14 @@ final class Expansion {
         }
     }
 
-    /** Notes who refuses the row's value, or what an owed write would leave that only another write can hide from it. */
+    /**
+     * Finds the operations that refuse the row's value, or the value of an owed write that only another write can hide.
+     */
     private void findRefusing(CellProblem cells, int row) {
         for (int word = 0; word < words; word++) {
             refusing[word] = 0;
-            for (long rest = places.refusing[word]; rest != 0; rest &= rest - 1) {
-                int refused = cells.refuses[places.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(rest)]];
+            for (long rest = slots.refusing[word]; rest != 0; rest &= rest - 1) {
+                int refused = cells.refuses[slots.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(rest)]];
                 if (refused == seen.states[row] || owesUnseen(cells, row, refused)) {
                     refusing[word] |= Long.lowestOneBit(rest);
                 }
@@ -324,8 +336,8 @@ final class Expansion {
     private boolean owesUnseen(CellProblem cells, int row, int value) {
         int owed = seen.offset(row) + words;
         for (int word = 0; word < words; word++) {
-            for (long rest = seen.masks[owed + word] & places.unseen[word]; rest != 0; rest &= rest - 1) {
-                if (cells.leaves[places.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(rest)]] == value) {
+            for (long rest = seen.masks[owed + word] & slots.unseen[word]; rest != 0; rest &= rest - 1) {
+                if (cells.leaves[slots.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(rest)]] == value) {
                     return true;
                 }
             }
@@ -333,34 +345,36 @@ final class Expansion {
         return false;
     }
 
-    /** Whether one of those that wait does so for {@code value}. */
+    /** Returns whether some waiting operation waits for {@code value}. */
     private boolean isAwaited(int value) {
         for (int word = 0; word < words; word++) {
-            if ((waiting[word] & (places.requiring[value * words + word] | refusing[word])) != 0) {
+            if ((waiting[word] & (slots.requiring[value * words + word] | refusing[word])) != 0) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Goes where {@code candidate} leads, and to the next frontier if the operation is over then. */
+    /**
+     * Linearizes {@code candidate}, and adds the result to {@link #next} if the completing operation is then finished.
+     */
     private void advance(int row, int candidate) {
-        int moving = places.operationAt[candidate];
+        int moving = slots.operationAt[candidate];
         int state = problem.step(seen.states[row], moving);
         CellProblem hiding = unseenWrites && cells != null && cells.overwrites(moving) ? cells : null;
-        if (state == Problem.ILLEGAL || (places.isLost(candidate) && hiding == null && state == seen.states[row])) {
-            return; // a lost operation need not happen, and later it may do more
+        if (state == Problem.ILLEGAL || (slots.isLost(candidate) && hiding == null && state == seen.states[row])) {
+            return; // an indeterminate operation is optional, and may be more useful later
         }
         System.arraycopy(seen.masks, seen.offset(row), made, 0, 2 * words);
         made[candidate >> 6] |= 1L << candidate;
         made[words + (candidate >> 6)] &= ~(1L << candidate);
         if (hiding != null) {
             for (int word = 0; word < words; word++) {
-                made[words + word] &= ~places.hidden(hiding, moving, word);
+                made[words + word] &= ~slots.hidden(hiding, moving, word);
             }
         }
         readEagerly(state);
-        boolean over = places.isEager(place) ? (made[words + (place >> 6)] & 1L << place) == 0 : candidate == place;
+        boolean over = slots.isEager(slot) ? (made[words + (slot >> 6)] & 1L << slot) == 0 : candidate == slot;
         if (over) {
             arrive(state, row, candidate);
         } else {
@@ -375,57 +389,60 @@ final class Expansion {
     private void readEagerly(int state) {
         boolean byMask = cells != null && state != cells.values;
         for (int word = 0; word < words; word++) {
-            long reads = made[words + word] & places.eager[word];
+            long reads = made[words + word] & slots.eager[word];
             if (byMask) {
-                made[words + word] &= ~(reads & places.requiring[state * words + word]);
-                reads &= places.refusing[word];
+                made[words + word] &= ~(reads & slots.requiring[state * words + word]);
+                reads &= slots.refusing[word];
             }
             for (; reads != 0; reads &= reads - 1) {
-                int place = word * Long.SIZE + Long.numberOfTrailingZeros(reads);
-                if (problem.step(state, places.operationAt[place]) != Problem.ILLEGAL) {
-                    made[words + word] &= ~(1L << place);
+                int slot = word * Long.SIZE + Long.numberOfTrailingZeros(reads);
+                if (problem.step(state, slots.operationAt[slot]) != Problem.ILLEGAL) {
+                    made[words + word] &= ~(1L << slot);
                 }
             }
         }
     }
 
-    /** Adds what is made, in which the operation is over, to the next frontier. */
+    /** Adds the configuration under construction, in which the operation is finished, to {@link #next}. */
     private void arrive(int state, int row, int candidate) {
-        made[place >> 6] &= ~(1L << place);
-        made[words + (place >> 6)] &= ~(1L << place);
+        made[slot >> 6] &= ~(1L << slot);
+        made[words + (slot >> 6)] &= ~(1L << slot);
         int added = next.add(made, deadValues && cells != null ? orDead(cells, state) : state);
         if (added >= 0 && arena != null) {
-            next.nodes[added] = candidate == NOBODY ? before.nodes[row] : extend(arena, row, candidate);
+            next.nodes[added] = candidate == NONE ? before.nodes[row] : extend(arena, row, candidate);
         }
     }
 
-    /** {@code state}, or the one that stands for all values that nobody looks for any more. */
+    /** Returns {@code state}, or the merged state for all values that no remaining operation observes. */
     private int orDead(CellProblem cells, int state) {
         return state == cells.values || isObserved(cells, state) ? state : cells.values;
     }
 
-    /** Whether a remaining operation may require or refuse {@code value} after what is made. */
+    /**
+     * Returns whether a remaining operation may require or refuse {@code value} after the configuration under
+     * construction.
+     */
     private boolean isObserved(CellProblem cells, int value) {
         if (!cells.seesAhead || cells.lastObserved[value] > time) {
             return true;
         }
         for (int word = 0; word < words; word++) {
-            long rest = made[words + word] | (places.occupied[word] & ~places.eager[word] & ~made[word]);
-            if ((rest & (places.requiring[value * words + word] | places.refusing(cells, value, word))) != 0) {
+            long rest = made[words + word] | (slots.occupied[word] & ~slots.eager[word] & ~made[word]);
+            if ((rest & (slots.requiring[value * words + word] | slots.refusing(cells, value, word))) != 0) {
                 return true;
             }
         }
         return false;
     }
 
-    /** The node for what is made from a row of {@link #seen} by {@code candidate} and the reads that became legal. */
-    private int extend(Arena arena, int row, int candidate) {
-        int node = arena.add(seen.nodes[row], places.operationAt[candidate], time);
+    /** Adds arena nodes for {@code candidate} and for the reads that it made legal, after a row of {@link #seen}. */
+    private int extend(PathTree arena, int row, int candidate) {
+        int node = arena.add(seen.nodes[row], slots.operationAt[candidate], time);
         int owed = seen.offset(row) + words;
         for (int word = 0; word < words; word++) {
-            long reads = seen.masks[owed + word] & ~made[words + word] & places.eager[word];
+            long reads = seen.masks[owed + word] & ~made[words + word] & slots.eager[word];
             for (; reads != 0; reads &= reads - 1) {
-                node = arena.add(node, places.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(reads)], time);
+                node = arena.add(node, slots.operationAt[word * Long.SIZE + Long.numberOfTrailingZeros(reads)], time);
             }
         }
         return node;

@@ -5,11 +5,11 @@ import dev.ariadne.checker.model.Model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A way to decide histories of one kind without a search. As exact and as deterministic as an {@link Engine}. */
+/** Decides one kind of history without a general search. Like an {@link Engine}, it is exact and deterministic. */
 interface FastPath {
     /**
-     * The verdict on the operations of one object, in order of invocation, or null if they are not of its kind or it has given up.
-     * Most take no steps that a budget would have to bound, and report how many operations they have looked at.
+     * Checks one object's operations, which are in order of invocation. Returns null if this path does not apply or
+     * gave up. Most fast paths need no budget, and report the number of operations as their step count.
      */
     <S> @Nullable ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits);
 }

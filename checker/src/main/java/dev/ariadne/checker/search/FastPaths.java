@@ -2,9 +2,9 @@ package dev.ariadne.checker.search;
 
 import java.util.List;
 
-/** The kinds of history that need no search. */
+/** The list of all fast paths. */
 final class FastPaths {
-    /** All of them; no history is of two kinds. */
+    /** No history matches more than one of these. */
     static final List<FastPath> ALL = List.of(
             new RegisterZones(),
             new AppendZones(),

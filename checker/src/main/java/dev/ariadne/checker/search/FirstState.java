@@ -10,13 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first state of each object that was in use before it was recorded: one from which there is an order, or else the one that
- * explains most. What the object with that state is found to do wrong, it did from whatever state.
+ * Chooses the initial state of each object that was in use before recording began. It picks a state from which the
+ * history is linearizable, or else the one that explains the longest prefix. A violation from that state is a violation
+ * from every state.
  */
 public final class FirstState {
     private FirstState() {}
 
-    /** {@code model} with the first state that each object of {@code history} is found to have had. */
+    /** Returns the model with the chosen initial state for each object of {@code history}. */
     public static <S> Model<S> chosen(AnyFirst<S> model, History history, Limits limits) {
         List<Partition> partitions = new ArrayList<>();
         for (Partition partition : model.partitions(history)) {
@@ -38,7 +39,7 @@ public final class FirstState {
             if (verdict.answer() == Answer.LINEARIZABLE) {
                 return candidate;
             }
-            // an unknown end may be a good one, which no other's bad end may hide
+            // An unknown verdict might be a pass, so it outranks any violation.
             long reached = verdict.event().orElse(0) + (verdict.answer() == Answer.UNKNOWN ? 1L << Integer.SIZE : 0);
             if (reached > farthest) {
                 farthest = reached;
@@ -48,7 +49,7 @@ public final class FirstState {
         return best;
     }
 
-    /** A model that was asked for its partitions before. */
+    /** A model with precomputed partitions. */
     private record Chosen<S>(Model<S> empty, List<Partition> partitions) implements Model<S> {
         @Override
         public List<Partition> partitions(History history) {

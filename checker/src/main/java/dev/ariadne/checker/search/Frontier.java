@@ -5,33 +5,35 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All configurations that explain an object's events so far: just-in-time linearization (Lowe 2016, §5). An event moves the
- * frontier: an invocation makes an operation available; a completion makes it due, so that every configuration that owes it is
- * replaced by those that sequences of available operations reach from it, up to where it is no longer owed. Nothing is linearized
- * earlier than that but {@link Reduction#EAGER_READS}. The history is wrong at the completion that leaves no configuration.
+ * All configurations that explain an object's events so far, as in just-in-time linearization (Lowe 2016, §5).
+ *
+ * <p>An invocation makes an operation available, and its completion makes it due. Each configuration that still owes
+ * the operation is then replaced by those that it can reach by linearizing available operations until the operation is
+ * no longer owed. Apart from {@link Reduction#EAGER_READS}, nothing is linearized earlier. The history is not
+ * linearizable if a completion leaves no configuration.
  */
 final class Frontier {
-    /** What became of an event. */
+    /** The result of processing an event. */
     enum Move {
         DONE,
         /** No configuration is left. */
         STUCK,
-        /** The budget is spent. */
+        /** The budget ran out. */
         SPENT
     }
 
     private Problem problem;
 
-    /** The problem, if it is one; most reductions are for these. */
+    /** The problem if it is a {@link CellProblem}, or null. Most reductions apply only to cells. */
     private @Nullable CellProblem cells;
 
     private final boolean forgetUnread;
 
-    private final Places places;
+    private final Slots slots;
     private final Expansion expansion;
-    private final @Nullable Arena arena;
+    private final @Nullable PathTree arena;
 
-    /** As many words as a mask of {@link #places} has. */
+    /** The number of words in a mask of {@link #slots}. */
     private int words = 1;
 
     private Configurations now;
@@ -39,33 +41,33 @@ final class Frontier {
     /** The time of the event that is being processed. */
     private int time;
 
-    Frontier(Problem problem, EnumSet<Reduction> reductions, int horizon, long budget, @Nullable Arena arena) {
+    Frontier(Problem problem, EnumSet<Reduction> reductions, int horizon, long budget, @Nullable PathTree arena) {
         this.problem = problem;
         this.cells = problem instanceof CellProblem these ? these : null;
         forgetUnread = cells != null && reductions.contains(Reduction.UNREAD_LOST_WRITES);
         this.arena = arena;
-        places = new Places(problem, reductions, horizon);
-        expansion = new Expansion(problem, reductions, places, budget, arena);
+        slots = new Slots(problem, reductions, horizon);
+        expansion = new Expansion(problem, reductions, slots, budget, arena);
         now = new Configurations(words, reductions.contains(Reduction.ANTICHAIN));
         int row = now.add(new long[2 * words], problem.initial);
-        now.nodes[row] = Arena.ROOT;
+        now.nodes[row] = PathTree.ROOT;
     }
 
     long steps() {
         return expansion.steps();
     }
 
-    /** The time of the latest event. */
+    /** Returns the time of the latest event. */
     int time() {
         return time;
     }
 
-    /** May go so many steps in all. */
+    /** Sets the total step budget. */
     void setBudget(long stepsInAll) {
         expansion.setBudget(stepsInAll);
     }
 
-    /** The node of a configuration that explains all events so far. */
+    /** Returns the arena node of a configuration that explains all events so far. */
     int node() {
         return now.nodes[firstLive()];
     }
@@ -80,38 +82,37 @@ final class Frontier {
 
     // ---- invocations
 
-    /** {@code operation} is invoked. */
     void invoke(int operation, int atTime) {
         time = atTime;
         if (problem.dropped[operation]) {
             return;
         }
-        int place = take(operation);
-        if (places.isEager(place)) {
-            readOrOwe(operation, place);
-        } else if (!places.isLost(place)) {
+        int slot = take(operation);
+        if (slots.isEager(slot)) {
+            readOrOwe(operation, slot);
+        } else if (!slots.isLost(slot)) {
             for (int row = 0; row < now.size; row++) {
-                now.owe(row, place);
+                now.owe(row, slot);
             }
         }
     }
 
     private int take(int operation) {
-        int place = places.take(operation);
-        if (places.words > words) {
-            words = places.words;
+        int slot = slots.take(operation);
+        if (slots.words > words) {
+            words = slots.words;
             now.widen(words);
             expansion.setWords(words);
         }
-        return place;
+        return slot;
     }
 
-    /** Linearizes a read where it is legal; the other configurations owe it. */
-    private void readOrOwe(int operation, int place) {
+    /** Linearizes a read in the configurations where it is legal. The other configurations owe it. */
+    private void readOrOwe(int operation, int slot) {
         for (int row = 0; row < now.size; row++) {
             if (now.isLive(row)) {
                 if (problem.step(now.states[row], operation) == Problem.ILLEGAL) {
-                    now.owe(row, place);
+                    now.owe(row, slot);
                 } else if (arena != null) {
                     now.nodes[row] = arena.add(now.nodes[row], operation, time);
                 }
@@ -119,28 +120,28 @@ final class Frontier {
         }
     }
 
-    // ---- for who begins in the middle
+    // ---- starting in the middle of a history
 
-    /** Begins anew with one configuration, in {@code state} and without open operations. */
+    /** Sets the state of a new frontier's only configuration. */
     void beginIn(int state) {
         now.states[0] = state;
     }
 
-    /** {@code operation} is open, and in the only configuration it is over or not. */
+    /** Adds an open operation. {@code over} is true if the only configuration has already linearized it. */
     void beginWith(int operation, boolean over) {
         if (!over || problem.dropped[operation]) {
             invoke(operation, problem.invoked[operation]);
             return;
         }
-        int place = take(operation);
+        int slot = take(operation);
         if (!problem.reads[operation]) {
-            now.use(0, place);
+            now.use(0, slot);
         }
     }
 
     /**
-     * Goes on from all configurations there can be before the event at {@code atTime}, and maybe more: for each value that an
-     * operation may have left the one that uses and owes nothing, see {@link Reduction#ANTICHAIN}.
+     * Restarts from an over-approximation of all configurations before the event at {@code atTime}. For each value that
+     * may have been written, there is one configuration that uses and owes nothing; see {@link Reduction#ANTICHAIN}.
      */
     void beginWithAll(CellProblem cells, int atTime) {
         long[] nothing = new long[2 * words];
@@ -149,17 +150,17 @@ final class Frontier {
         now.clear();
         now.add(nothing, cells.values);
         for (int value = 0; value < left.length; value++) {
-            if (left[value] && (cells.lastObserved[value] > atTime || places.isObserved(cells, value))) {
+            if (left[value] && (cells.lastObserved[value] > atTime || slots.isObserved(cells, value))) {
                 now.add(nothing, value);
             }
         }
     }
 
-    // ---- for who does not know how operations will end
+    // ---- online checking
 
-    /** Becomes like {@code other}, which is about the same problem. */
+    /** Copies {@code other}, which must have the same problem. */
     void copyOf(Frontier other) {
-        places.copyOf(other.places);
+        slots.copyOf(other.slots);
         expansion.setBlurred(other.expansion.isBlurred());
         now.copyOf(other.now);
         if (words != other.words) {
@@ -168,25 +169,28 @@ final class Frontier {
         }
     }
 
-    /** From here on nodes tell how each of its configurations came about: first one that stands for its row. */
+    /** Gives each configuration a new arena node that holds its row, so that later paths show where they started. */
     void takeRoot() {
         for (int row = 0; row < now.size; row++) {
-            now.nodes[row] = Objects.requireNonNull(arena).add(Arena.ROOT, row, 0);
+            now.nodes[row] = Objects.requireNonNull(arena).add(PathTree.ROOT, row, 0);
         }
     }
 
-    /** The state of a configuration. */
+    /** Returns the state of a configuration. */
     int state(int row) {
         return now.states[row];
     }
 
-    /** Whether {@code operation}, which is open, is over in that configuration; if it is of unknown outcome, whether it is used. */
+    /**
+     * Returns whether a configuration no longer owes an open operation or, if the operation is indeterminate, has used
+     * it.
+     */
     boolean isOver(int row, int operation) {
-        int place = places.place(operation);
-        return places.isLost(place) ? now.uses(row, place) : !now.owes(row, place);
+        int slot = slots.slot(operation);
+        return slots.isLost(slot) ? now.uses(row, slot) : !now.owes(row, slot);
     }
 
-    /** Goes over to a problem with other numbers for states and the same for operations. */
+    /** Switches to a problem with different state numbers and the same operation numbers. */
     void renumber(Problem other) {
         for (int row = 0; row < now.size; row++) {
             if (now.isLive(row)) {
@@ -195,50 +199,52 @@ final class Frontier {
         }
         problem = other;
         cells = other instanceof CellProblem these ? these : null;
-        places.renumber(other);
+        slots.renumber(other);
         expansion.renumber(other);
     }
 
-    // ---- for who goes on with one configuration at a time
+    // ---- depth-first search
 
-    /** From here on it can go back to what {@link #save} saves. */
+    /** Enables {@link #save} and {@link #restore}. */
     void startRecording() {
-        places.startRecording();
+        slots.startRecording();
     }
 
-    /** Saves the only configuration as the last row of {@code stack}. Returns what {@link #restore} wants to know. */
+    /** Pushes the only configuration onto {@code stack}, and returns a marker for {@link #restore}. */
     int save(Configurations stack) {
         if (words > stack.words()) {
             stack.widen(words);
         }
         stack.push(now, 0);
-        return places.moved();
+        return slots.moved();
     }
 
-    /** Goes on with one of the configurations. */
+    /** Discards all configurations but one. */
     void keepOne() {
         now.keepOnly(firstLive());
     }
 
-    /** Goes back to the last row of {@code stack}, where {@link #save} returned {@code moved}. */
+    /** Returns to the top row of {@code stack}, for which {@link #save} returned {@code moved}. */
     void restore(Configurations stack, int moved) {
-        places.rewind(moved);
+        slots.rewind(moved);
         expansion.setBlurred(false);
         now.clear();
         now.push(stack, stack.size - 1);
     }
 
-    /** Counts only answers up to {@code horizon} as needing values, as the problem does from now on. */
+    /** Adopts the problem's new horizon. Only operations that complete by then count as needing values. */
     void lookTo(int horizon) {
-        places.lookTo(horizon);
+        slots.lookTo(horizon);
     }
 
-    /** Forgets how to go back to where {@link #save} returned less than {@code moved}, and counts from there. */
+    /** Discards the undo log before marker {@code moved}. Later markers decrease by that amount. */
     void forgetMoves(int moved) {
-        places.keep(moved);
+        slots.keep(moved);
     }
 
-    /** Whether the completion of {@code operation} leaves the only configuration as it is; then that is done. */
+    /**
+     * Processes a completion and returns true if it leaves the only configuration unchanged. Otherwise returns false.
+     */
     boolean passes(int operation, int atTime) {
         begin(operation, atTime);
         if (!expansion.isNeedless()) {
@@ -248,7 +254,7 @@ final class Frontier {
         return true;
     }
 
-    /** Goes on with one configuration of those after the completion of {@code operation}: the one that is found after so many. */
+    /** Processes a completion and keeps one resulting configuration, skipping the first {@code after} alternatives. */
     Move choose(int operation, int atTime, int after) {
         begin(operation, atTime);
         if (!expansion.run(after + 1)) {
@@ -265,14 +271,17 @@ final class Frontier {
 
     // ---- completions
 
-    /** Moves over {@code events}, which are numbers for invocations and complements for completions, from one place to another. */
+    /**
+     * Processes {@code events} from index {@code from} to {@code to}. A completion is the bitwise complement of an
+     * operation's number.
+     */
     Move play(int[] events, int from, int to) {
         return play(events, from, to, false);
     }
 
     /**
-     * The same, and where there are many configurations it goes on with few: everything can follow those which can follow one of the
-     * many, and maybe more. If none is left, there is none.
+     * Like {@link #play}, but merges configurations into a few that allow at least the same continuations.
+     * {@code STUCK} still proves that no order exists.
      */
     Move playBlurred(int[] events, int from, int to) {
         return play(events, from, to, true);
@@ -312,23 +321,26 @@ final class Frontier {
         expansion.begin(now, operation, atTime);
     }
 
-    /** Forgets what is over once {@code operation} is over in every configuration. */
+    /** Releases an operation that is finished in every configuration. */
     private void finish(int operation) {
-        release(places.place(operation));
+        release(slots.slot(operation));
         if (forgetUnread && cells != null && cells.requires[operation] != CellProblem.NONE) {
             forgetLostWrites(cells, cells.requires[operation]);
         }
     }
 
-    /** Frees a place in every configuration. */
-    private void release(int place) {
-        now.forget(place);
-        places.release(place);
+    /** Frees a slot in every configuration. */
+    private void release(int slot) {
+        now.forget(slot);
+        slots.release(slot);
     }
 
-    /** Forgets the lost operations that leave {@code value}, an observer of which has just completed, if they can be. */
+    /**
+     * After an observer of {@code value} completes, drops the indeterminate writes of that value if they are no longer
+     * needed.
+     */
     private void forgetLostWrites(CellProblem cells, int value) {
-        if (places.openWriters[value] == 0) {
+        if (slots.openWriters[value] == 0) {
             return;
         }
         boolean used = !expansion.isBlurred() && cells.isUnique(value);
@@ -337,10 +349,10 @@ final class Frontier {
             return;
         }
         for (int word = 0; word < words; word++) {
-            for (long rest = places.lost[word]; rest != 0; rest &= rest - 1) {
-                int place = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
-                if (cells.leaves[places.operationAt[place]] == value) {
-                    release(place);
+            for (long rest = slots.lost[word]; rest != 0; rest &= rest - 1) {
+                int slot = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
+                if (cells.leaves[slots.operationAt[slot]] == value) {
+                    release(slot);
                 }
             }
         }
@@ -348,7 +360,7 @@ final class Frontier {
 
     private boolean isAwaitedByNobody(int value) {
         for (int word = 0; word < words; word++) {
-            if (places.requiring[value * words + word] != 0) {
+            if (slots.requiring[value * words + word] != 0) {
                 return false;
             }
         }

@@ -9,20 +9,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a {@link Frontier} over the history, event by event. Its cost follows the number of configurations, which grows with what
- * is open at once and not with the length of the history. Where states are values a {@link Dive} goes first, which mostly finds an order,
- * or the completion that none explains.
+ * An engine that moves a {@link Frontier} through the history, event by event. Its cost depends on the number of
+ * configurations, which grows with concurrency and not with the length of the history. For cells it first runs a
+ * {@link SinglePathSearch}, which usually finds either an order or the failing completion.
  */
 public final class FrontierEngine implements Engine {
-    /** How many steps a dive takes at least at one event, one configuration at a time; more where there are many operations. */
+    /** The minimum number of steps that a single-path search may spend on one event. Longer histories get more. */
     private static final int PATIENCE_MIN = 100;
 
     private static final int PATIENCE_MAX = 1_000;
 
-    /** In place of the patience: all configurations from the beginning. */
-    static final int NO_DIVE = -1;
+    /** A patience value that disables the single-path search. */
+    static final int NO_SINGLE_PATH = -1;
 
-    /** After so many searches for the failing event the next one does without {@link Reduction#NEEDED_VALUES}. */
+    /** After this many searches for the failing event, the last one runs without {@link Reduction#NEEDED_VALUES}. */
     private static final int NARROWINGS = 12;
 
     private final EnumSet<Reduction> reductions;
@@ -32,7 +32,7 @@ public final class FrontierEngine implements Engine {
         this(EnumSet.allOf(Reduction.class), PATIENCE_MAX);
     }
 
-    /** With only some reductions, and with more patience, less or {@link #NO_DIVE}: for tests. */
+    /** For tests: selects the reductions, and the maximum patience or {@link #NO_SINGLE_PATH}. */
     FrontierEngine(EnumSet<Reduction> reductions, int patienceMax) {
         this.reductions = reductions;
         this.patienceMax = patienceMax;
@@ -49,7 +49,7 @@ public final class FrontierEngine implements Engine {
         return model instanceof CellModel;
     }
 
-    /** The verdict on {@code problem}, which is about {@code columns}. */
+    /** Checks a problem that was built from {@code columns}. */
     static ObjectVerdict search(Problem problem, Columns columns, Limits limits) {
         return new Search(problem, columns, EnumSet.allOf(Reduction.class), PATIENCE_MAX, limits).run();
     }
@@ -62,10 +62,10 @@ public final class FrontierEngine implements Engine {
         private final Limits limits;
         private long steps;
 
-        /** Where the last {@link #play} ended if it did not come to the end. */
+        /** The time at which the last {@link #play} stopped. */
         private int stuckAt;
 
-        /** The completion to which a dive came. */
+        /** The farthest completion that the single-path search reached. */
         private int reachedAt;
 
         Search(Problem problem, Columns columns, EnumSet<Reduction> reductions, int patienceMax, Limits limits) {
@@ -77,9 +77,9 @@ public final class FrontierEngine implements Engine {
         }
 
         ObjectVerdict run() {
-            Arena arena = limits.order() ? new Arena() : null;
-            if (patienceMax != NO_DIVE && problem instanceof CellProblem cells) {
-                ObjectVerdict verdict = dive(cells, arena);
+            PathTree arena = limits.order() ? new PathTree() : null;
+            if (patienceMax != NO_SINGLE_PATH && problem instanceof CellProblem cells) {
+                ObjectVerdict verdict = singlePath(cells, arena);
                 if (verdict != null) {
                     return verdict;
                 }
@@ -94,36 +94,36 @@ public final class FrontierEngine implements Engine {
             };
         }
 
-        /** The verdict of a {@link Dive}; null if it gives up. */
-        private @Nullable ObjectVerdict dive(CellProblem cells, @Nullable Arena arena) {
+        /** Returns the verdict of a {@link SinglePathSearch}, or null if it gives up. */
+        private @Nullable ObjectVerdict singlePath(CellProblem cells, @Nullable PathTree arena) {
             cells.needBy(Columns.NEVER);
             Frontier frontier = frontier(reductions, Columns.NEVER, arena);
             int patience = Math.min(columns.size / 2 + PATIENCE_MIN, patienceMax);
-            Dive dive =
-                    new Dive(frontier, cells, columns.events, 0, columns.events.length, limits.steps() / 2, patience);
-            Frontier.Move move = dive.run();
-            reachedAt = dive.farthest();
+            SinglePathSearch singlePath = new SinglePathSearch(
+                    frontier, cells, columns.events, 0, columns.events.length, limits.steps() / 2, patience);
+            Frontier.Move move = singlePath.run();
+            reachedAt = singlePath.farthest();
             int horizon = Columns.NEVER;
             int wrong = Columns.NEVER;
             for (int narrowing = 0; move == Frontier.Move.STUCK && narrowing < NARROWINGS; narrowing++) {
-                wrong = wrongBy(dive.farthest(), horizon);
-                if (wrong == dive.farthest()) {
+                wrong = wrongBy(singlePath.farthest(), horizon);
+                if (wrong == singlePath.farthest()) {
                     break;
                 }
                 horizon = wrong - 1;
                 cells.needBy(horizon);
-                move = dive.runTo(horizon, wrong);
+                move = singlePath.runTo(horizon, wrong);
             }
             steps += frontier.steps();
             if (move == Frontier.Move.DONE) {
                 return horizon == Columns.NEVER ? linearizable(frontier, arena) : failed(wrong);
             }
-            return wrong == dive.farthest() ? failed(wrong) : null;
+            return wrong == singlePath.farthest() ? failed(wrong) : null;
         }
 
         /**
-         * A time up to which there is no order if there is none with that horizon, since the search for it got stuck at {@code time}:
-         * that is too early if {@link Reduction#NEEDED_VALUES} looked ahead.
+         * Given that a search with {@code horizon} got stuck at {@code time}, returns a time up to which no order
+         * exists. That may be later than {@code time}, because {@link Reduction#NEEDED_VALUES} looks ahead.
          */
         private int wrongBy(int time, int horizon) {
             return problem instanceof CellProblem cells && reductions.contains(Reduction.NEEDED_VALUES)
@@ -131,12 +131,12 @@ public final class FrontierEngine implements Engine {
                     : time;
         }
 
-        private ObjectVerdict linearizable(Frontier frontier, @Nullable Arena arena) {
+        private ObjectVerdict linearizable(Frontier frontier, @Nullable PathTree arena) {
             return ObjectVerdict.linearizable(
                     columns.size, steps, arena == null ? List.of() : order(arena, frontier.node()));
         }
 
-        private Frontier frontier(EnumSet<Reduction> with, int horizon, @Nullable Arena arena) {
+        private Frontier frontier(EnumSet<Reduction> with, int horizon, @Nullable PathTree arena) {
             return new Frontier(problem, with, horizon, limits.steps(), arena);
         }
 
@@ -149,7 +149,7 @@ public final class FrontierEngine implements Engine {
         }
 
         /**
-         * The verdict after a search got stuck: looks for the last horizon up to which there is an order. Each search has the whole
+         * After a search got stuck, finds the last horizon up to which an order exists. Each search gets the whole
          * budget.
          */
         private ObjectVerdict notLinearizable() {
@@ -180,7 +180,7 @@ public final class FrontierEngine implements Engine {
 
         private String tooLate(int wrong) {
             return "no order explains event " + columns.recorded(wrong)
-                    + ", but which event is the first took more than " + limits.steps() + " steps";
+                    + ", but finding the first such event took more than " + limits.steps() + " steps";
         }
 
         private ObjectVerdict failed(int time) {
@@ -192,10 +192,10 @@ public final class FrontierEngine implements Engine {
         }
 
         /**
-         * The operations that took effect, in order: those on the way to {@code last}, and just before an overwriting one each that
-         * it hid ({@link Reduction#UNSEEN_WRITES}): the first that could, after the invocation of the hidden one.
+         * Reconstructs the order from the path to {@code last}. Each hidden write ({@link Reduction#UNSEEN_WRITES}) is
+         * inserted just before the first write after its invocation that can hide it.
          */
-        private List<Operation> order(Arena arena, int last) {
+        private List<Operation> order(PathTree arena, int last) {
             int[] path = arena.path(last);
             boolean[] placed = new boolean[columns.size];
             for (int node : path) {

@@ -11,14 +11,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Work that falls into independent parts, done on threads, with results in the order of the parts. */
+/** Runs independent tasks in parallel and returns their results in order. */
 final class Jobs {
     private Jobs() {}
 
     /**
-     * The results of {@code parts}; if some fail, what the first of them threw.
+     * Returns the tasks' results. If any fail, throws the exception of the first one in the list.
      *
-     * @param jobs how many threads at most; with one, all is done on this one
+     * @param jobs the maximum number of threads; if 1, the tasks run on the calling thread
      */
     static <T> List<T> inOrder(List<Callable<T>> parts, int jobs) {
         checkArgument(jobs > 0, "%s jobs", jobs);

@@ -10,33 +10,34 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Decides whether a history is linearizable (Herlihy and Wing 1990): whether each operation can be taken to happen at one
- * instant between its invocation and its completion so that the model gives the answers that the clients saw.
+ * Decides whether a history is linearizable (Herlihy and Wing 1990): whether each operation can take effect at one
+ * instant between its invocation and its completion, so that the model produces the outputs that the clients saw.
  *
- * <p>A history of several objects is linearizable if and only if each object's part is, so each part ({@link Model#partitions})
- * is searched alone.
+ * <p>A history of several objects is linearizable if and only if each object's history is, so each of the
+ * {@link Model#partitions} is checked separately.
  */
 public final class LinearizabilityChecker {
     private LinearizabilityChecker() {}
 
-    /** {@link #check(Engine, Model, History, Limits)} with the engine of this package. */
+    /** Like {@link #check(Engine, Model, History, Limits)}, with an {@link AutoEngine}. */
     public static Verdict check(Model<?> model, History history, Limits limits) {
         return check(new AutoEngine(), model, history, limits);
     }
 
     /**
-     * The verdict on {@code history}: not linearizable if any part is not, unknown if any other part is.
+     * Checks a history. It is not linearizable if any partition is not, and otherwise unknown if any partition is
+     * unknown.
      *
-     * @throws IllegalArgumentException if the model has no operation like one of the history
+     * @throws IllegalArgumentException if the model does not support one of the operations
      */
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
         return check(engine, model.partitions(history), limits, 1);
     }
 
     /**
-     * The verdict on a history in its parts, each on one of {@code jobs} threads; it is the same for any number.
+     * Checks partitions on up to {@code jobs} threads. The verdict does not depend on the number of threads.
      *
-     * @param engine may be used by several threads at once, as those of this package may
+     * @param engine must be thread-safe, as the engines of this package are
      */
     public static Verdict check(Engine engine, List<Partition> partitions, Limits limits, int jobs) {
         boolean shown =
@@ -53,9 +54,9 @@ public final class LinearizabilityChecker {
     }
 
     /**
-     * Shows the models every operation once, so that a malformed one is refused whether or not a search would reach it.
+     * Passes every operation to its model once, so that a malformed one is rejected even if no search would reach it.
      *
-     * @throws IllegalArgumentException if a model has no operation like that
+     * @throws IllegalArgumentException if a model does not support one of the operations
      */
     public static void refuseMalformed(List<Partition> partitions) {
         for (Partition partition : partitions) {

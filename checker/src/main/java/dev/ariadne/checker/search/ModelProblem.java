@@ -6,11 +6,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A search over any model, which is asked once for each pair of a state and a kind of operation. Operations are of one kind if
- * key, function, input, whether it is known to have answered, and output are equal: a model sees nothing else.
+ * A search problem for any model. It calls the model once per pair of state and operation kind, and caches the result.
+ * Operations are of the same kind if their key, function, input, success and output are equal, because a model may
+ * depend on nothing else.
  */
 final class ModelProblem<S> extends Problem {
-    /** What the model sees of an operation. */
+    /** The parts of an operation on which a model may depend. */
     private record Kind(
             @Nullable Object key,
             String function,
@@ -27,18 +28,18 @@ final class ModelProblem<S> extends Problem {
     private final Model<S> model;
     private final ValueNumbers states = new ValueNumbers();
 
-    /** By operation. */
+    /** The kind of each operation. */
     private int[] kinds;
 
     private final ValueNumbers seen = new ValueNumbers();
 
-    /** By kind: an operation of that kind. */
+    /** One operation of each kind. */
     private Operation[] examples = new Operation[16];
 
-    /** The pairs of state and kind asked for, by open addressing. Invariant: at least half are {@link #EMPTY}. */
+    /** An open-addressing table of (state, kind) pairs. Invariant: at least half of the entries are {@link #EMPTY}. */
     private long[] pairs = new long[64];
 
-    /** Beside each pair the state that follows. */
+    /** The next state for each pair. */
     private int[] answers = new int[64];
 
     private int asked;
@@ -104,7 +105,7 @@ final class ModelProblem<S> extends Problem {
         return answers[place];
     }
 
-    @SuppressWarnings("unchecked") // only states of the model were numbered
+    @SuppressWarnings("unchecked") // only the model's states are numbered
     private int ask(int state, int kind) {
         S next = model.step((S) states.value(state), examples[kind]);
         return next == null ? ILLEGAL : states.of(next);

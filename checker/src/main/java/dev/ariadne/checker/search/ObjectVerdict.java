@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What a search found about the operations of one object.
+ * The verdict on the operations of one object.
  *
- * @param event if not linearizable, the first completion that no order explains: all completions before it have an order, given
- *     all that the history says of the operations then open. If unknown, a completion before which all is well. Absent exactly
- *     if linearizable
+ * @param event for a violation, the first completion that no order explains; all earlier completions have an order,
+ *     given the final outcomes of the operations open at that point. For an unknown answer, a completion before which
+ *     there is no violation. Empty if and only if the object is linearizable
  * @param reason why the search gave up; empty unless the answer is {@code UNKNOWN}
- * @param steps steps of the model taken
- * @param operations how many took part: those that did not fail
- * @param order if linearizable and asked for, the operations that took effect, in an order that the model and real time allow;
- *     otherwise empty
+ * @param steps the number of model steps used
+ * @param operations the number of operations checked, which excludes failed ones
+ * @param order the operations that took effect, in a valid order; empty unless the object is linearizable and an order
+ *     was requested
  */
 public record ObjectVerdict(
         Answer answer, OptionalInt event, String reason, long steps, int operations, List<Operation> order) {
@@ -28,27 +28,27 @@ public record ObjectVerdict(
         checkArgument(order.isEmpty() || answer == Answer.LINEARIZABLE, "%s with an order", answer);
     }
 
-    /** There is an order; nobody asked for it. */
+    /** Returns a linearizable verdict without an order. */
     public static ObjectVerdict linearizable(int operations, long steps) {
         return linearizable(operations, steps, List.of());
     }
 
-    /** There is this order. */
+    /** Returns a linearizable verdict with an order. */
     public static ObjectVerdict linearizable(int operations, long steps, List<Operation> order) {
         return new ObjectVerdict(Answer.LINEARIZABLE, OptionalInt.empty(), "", steps, operations, order);
     }
 
-    /** There is no order, and the completion at {@code event} is the first that shows it. */
+    /** Returns a verdict in which the completion at {@code event} is the first that no order explains. */
     public static ObjectVerdict notLinearizable(int operations, long steps, int event) {
         return new ObjectVerdict(Answer.NOT_LINEARIZABLE, OptionalInt.of(event), "", steps, operations, List.of());
     }
 
-    /** The search gave up; all completions before {@code event} have an order. */
+    /** Returns the verdict of a search that gave up. All completions before {@code event} have an order. */
     public static ObjectVerdict unknown(int operations, long steps, int event, String reason) {
         return new ObjectVerdict(Answer.UNKNOWN, OptionalInt.of(event), reason, steps, operations, List.of());
     }
 
-    /** The same verdict, which so many steps in all led to. */
+    /** Returns this verdict with a different step count. */
     ObjectVerdict after(long stepsInAll) {
         return new ObjectVerdict(answer, event, reason, stepsInAll, operations, order);
     }

@@ -9,13 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a history while it happens: says at once when what has happened so far has no order, whatever the answers that are still
- * to come. Fed with events in their order; not thread-safe. What the model says is one object is judged alone: each key, or, for
- * ranges, all keys together ({@link dev.ariadne.checker.model.Models#joinedKeyValue}). That has to be said beforehand: the states
- * that several keys may be in do not tell which of them go together.
+ * Checks a history while it is being recorded, and reports a violation as soon as no outcome of the open operations
+ * could explain the events so far. Events must arrive in order. This class is not thread-safe.
  *
- * <p>This is the verdict on the history so far with all open operations of unknown outcome. Knowing what these answered in the
- * end, a check of the whole history may find the first wrong completion earlier; it finds one in any case.
+ * <p>Each of the model's objects, usually a key, is checked separately. For range reads, use
+ * {@link dev.ariadne.checker.model.Models#joinedKeyValue} from the start, because the possible states of separate keys
+ * cannot be combined later.
+ *
+ * <p>The verdict treats all open operations as indeterminate. A check of the finished history knows their outcomes, so
+ * it also finds a violation, possibly at an earlier completion.
  */
 public final class OnlineChecker {
     private final Model<?> model;
@@ -23,12 +25,16 @@ public final class OnlineChecker {
     private final OnlineTuning tuning;
     private final Map<@Nullable Object, OnlineObject> objects = new LinkedHashMap<>();
 
-    /** By the event of the invocation: its number in its object. */
+    /** Maps the invocation event of each open operation to its number within its object. */
     private final Map<Integer, Integer> open = new LinkedHashMap<>();
 
     private Answer answer = Answer.LINEARIZABLE;
 
-    /** @param stepBudget after how many steps of the model on one object not to judge it any more */
+    /**
+     * Creates a checker.
+     *
+     * @param stepBudget the number of model steps after which an object is no longer checked
+     */
     public OnlineChecker(Model<?> model, long stepBudget) {
         this(model, stepBudget, OnlineTuning.USUAL);
     }
@@ -40,24 +46,24 @@ public final class OnlineChecker {
         this.tuning = tuning;
     }
 
-    /** An operation is invoked: as yet of unknown outcome, and without a completion. */
+    /** Reports an invocation. The operation must have the outcome {@code UNKNOWN} and no completion. */
     public void invoke(Operation operation) {
-        checkArgument(!operation.ok() && operation.completed() == null, "%s is not just invoked", operation);
+        checkArgument(!operation.ok() && operation.completed() == null, "%s has already completed", operation);
         OnlineObject object =
                 objects.computeIfAbsent(model.object(operation), unused -> new OnlineObject(model, stepBudget, tuning));
         open.put(operation.invoked().event(), object.invoke(operation));
     }
 
     /**
-     * The operation invoked at the same event ends so.
+     * Reports the completion of the operation that was invoked at the same event.
      *
-     * @return {@link #answer}
+     * @return the current {@link #answer}
      */
     public Answer complete(Operation operation) {
         Integer number = open.remove(operation.invoked().event());
-        checkArgument(number != null, "%s ends and is not open", operation);
+        checkArgument(number != null, "%s completes but is not open", operation);
         OnlineObject object = objects.get(model.object(operation));
-        checkArgument(object != null, "%s is about something else than when it began", operation);
+        checkArgument(object != null, "%s completes on a different object than its invocation", operation);
         Answer ofObject = object.complete(number, operation);
         if (ofObject.compareTo(answer) > 0) {
             answer = ofObject;
@@ -66,8 +72,9 @@ public final class OnlineChecker {
     }
 
     /**
-     * {@code NOT_LINEARIZABLE} if what has happened so far has no order, which no later event can mend; {@code UNKNOWN} if else the
-     * budget of some object is spent, or if so many clients are at it that not everything possible was kept, and it would be needed.
+     * Returns the answer so far. {@code NOT_LINEARIZABLE} is final. {@code UNKNOWN} means that an object's budget ran
+     * out, or that its states were approximated because of high concurrency and the approximation was not enough to
+     * decide.
      */
     public Answer answer() {
         return answer;

@@ -8,18 +8,20 @@ import dev.ariadne.checker.search.OnlineTail.Fate;
 import java.util.EnumSet;
 
 /**
- * One object under an {@link OnlineChecker}. While a {@link Witness} can be mended, all is well. Where it cannot, a search finds
- * another order or that there is none, so that the alarm comes with the event: near the end of the witness first, and then from a
- * frontier that stays behind, before the invocation of every operation that has not ended, so that it knows how each in it ends.
+ * Checks one object for an {@link OnlineChecker}. It maintains a {@link Witness}, and no search is needed while local
+ * repairs keep the witness valid. If they fail, a search immediately finds another order or proves that none exists. It
+ * looks near the end of the witness first, and then starts from the settled frontier. That frontier stays behind the
+ * invocation of every open operation, so it knows the outcome of each operation that it has passed.
  *
- * <p>That settled frontier has all configurations, unless so many clients are at one object that they are too many: from then on
- * it is blurred. What it finds to be wrong is wrong; where it finds an order, and no other search did, the answer is unknown.
+ * <p>The settled frontier is exact until high concurrency produces too many configurations, and is blurred
+ * (over-approximated) from then on. A violation that it finds is still real. If only the blurred frontier finds an
+ * order, the answer is unknown.
  */
 final class OnlineObject {
-    /** In place of the time of its completion, for an operation whose number may be given again. */
+    /** The completion time of an operation whose number may be reused. */
     static final int RELEASED = -1;
 
-    /** Those that need not know what is still to come. */
+    /** The reductions that do not need to know future events. */
     static final EnumSet<Reduction> REDUCTIONS =
             EnumSet.complementOf(EnumSet.of(Reduction.UNREAD_LOST_WRITES, Reduction.DEAD_VALUES));
 
@@ -32,18 +34,18 @@ final class OnlineObject {
     private final Frontier settled;
     private final Witness witness;
 
-    /** Whether the settled frontier has all configurations and no other. */
+    /** Whether the settled frontier holds exactly the reachable configurations. */
     private boolean exact = true;
 
     private Answer answer = Answer.LINEARIZABLE;
 
-    /** Steps of searches for another witness. */
+    /** The steps used by searches for a new witness. */
     private long searched;
 
-    /** At what size of the tail the settled frontier is to move on. */
+    /** The tail size at which the settled frontier advances. */
     private int tailMax;
 
-    /** At how many states to forget those that are no more. */
+    /** The number of states at which unused ones are discarded. */
     private int statesMax;
 
     OnlineObject(Model<?> model, long stepBudget, OnlineTuning tuning) {
@@ -57,7 +59,7 @@ final class OnlineObject {
         witness = new Witness(problem);
     }
 
-    /** An operation is invoked. Returns its number, which means nothing when the answer is known. */
+    /** Records an invocation and returns its number. The number is meaningless once the answer is final. */
     int invoke(Operation operation) {
         if (answer != Answer.LINEARIZABLE) {
             return 0;
@@ -70,7 +72,7 @@ final class OnlineObject {
         return number;
     }
 
-    /** Operation {@code number} ends as it says. Returns whether the object has an order up to now. */
+    /** Records the completion of operation {@code number}, and returns the answer so far. */
     Answer complete(int number, Operation operation) {
         if (answer != Answer.LINEARIZABLE) {
             return answer;
@@ -89,7 +91,7 @@ final class OnlineObject {
         return answer;
     }
 
-    /** How many states and operations it remembers, to see that it forgets. */
+    /** Returns the number of states and operations held, so that tests can check that memory is bounded. */
     int remembered() {
         return problem.states() + tail.numbers + tail.size + witness.size();
     }
@@ -103,7 +105,7 @@ final class OnlineObject {
         return witness.complete(number);
     }
 
-    /** It goes on as one that may happen, or have happened. */
+    /** An indeterminate operation stays open, and may take effect at any time. */
     private boolean lost(int number) {
         tail.fates[number] = Fate.LOST;
         return true;
@@ -117,7 +119,7 @@ final class OnlineObject {
         return witness.withdraw(number);
     }
 
-    /** Finds another witness, or that there is none. */
+    /** Finds a new witness, or proves that none exists. */
     private Answer search() {
         OnlineSearch search =
                 new OnlineSearch(problem, tail, witness, settled, stepBudget - settled.steps() - searched);
@@ -133,8 +135,8 @@ final class OnlineObject {
     // ---- settling
 
     /**
-     * Moves the settled frontier on, but not beyond the first operation that is open, and not to the end. Returns false if the
-     * budget is spent.
+     * Advances the settled frontier, stopping at the first open operation and before the latest events. Returns false
+     * if the budget runs out.
      */
     private boolean settle() {
         int at = 0;
@@ -161,10 +163,10 @@ final class OnlineObject {
         return true;
     }
 
-    /** Moves the settled frontier over the completion there in the tail. Returns false if the budget is spent. */
+    /** Moves the settled frontier across the completion at a tail index. Returns false if the budget runs out. */
     private boolean passes(int at) {
         long left = stepBudget - searched;
-        boolean mayBlur = problem instanceof CellProblem; // elsewhere what is blurred may lead to ever more states
+        boolean mayBlur = problem instanceof CellProblem; // in other models, blurring could produce ever more states
         Frontier.Move move = Frontier.Move.SPENT;
         if (exact) {
             settled.setBudget(mayBlur ? Math.min(left, settled.steps() + tuning.patience()) : left);
@@ -179,7 +181,7 @@ final class OnlineObject {
         return move == Frontier.Move.DONE;
     }
 
-    /** Numbers anew the states that are still about. */
+    /** Renumbers the states that are still in use, and discards the others. */
     private void forgetStates() {
         Problem renewed = Problem.of(model);
         renewed.widen(problem.invoked.length);

@@ -6,19 +6,19 @@ import dev.ariadne.checker.search.OnlineTail.Fate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search of an {@link OnlineObject} for another {@link Witness}, or for there being none. It keeps what the witness says of all
- * but the latest events, of fewer each time, for it is mostly the latest choices that were wrong.
+ * Searches for a new {@link Witness} of an {@link OnlineObject}, or proves that none exists. Recent choices are the
+ * most likely to be wrong, so it keeps a prefix of the old witness and shortens that prefix with each attempt.
  */
 final class OnlineSearch {
-    /** How many events it looks at anew at first; twice as many each time. */
+    /** The number of events that the first attempt reconsiders. It doubles with each attempt. */
     private static final int LATEST = 8;
 
-    /** How many steps it takes at first from each place where it begins; so many times more in each round. */
+    /** The initial budget per starting point. It is multiplied by {@link #MORE} in each round. */
     private static final long STEPS_EACH = 1_000;
 
     private static final int MORE = 4;
 
-    /** Which part of them it takes at one event, one configuration at a time. */
+    /** The divisor of that budget for passing one event depth-first. */
     private static final int IMPATIENCE = 10;
 
     private final Problem problem;
@@ -28,10 +28,9 @@ final class OnlineSearch {
     private final long budget;
     private long steps;
 
-    /** From there on in the tail, and from later on, there is no way. */
+    /** The earliest tail index from which the old witness is known to have no continuation. */
     private int hopeless = Integer.MAX_VALUE;
 
-    /** With so many steps at most. */
     OnlineSearch(Problem problem, OnlineTail tail, Witness witness, Frontier settled, long budget) {
         this.problem = problem;
         this.tail = tail;
@@ -45,9 +44,9 @@ final class OnlineSearch {
     }
 
     /**
-     * Finds another witness, of how things look now. {@code STUCK} if there is none.
+     * Finds a new witness for the events so far. Returns {@code STUCK} if none exists.
      *
-     * @param exact whether the settled frontier is not blurred; if it is, an order from there is not known to be one
+     * @param exact whether the settled frontier is exact; an order from a blurred frontier may be invalid
      */
     Frontier.Move run(boolean exact) {
         for (long each = STEPS_EACH; steps < budget; each *= MORE) {
@@ -68,7 +67,10 @@ final class OnlineSearch {
 
     // ---- from the witness
 
-    /** With so many steps from each place. {@code STUCK} says that there is no witness that goes on as this one begins. */
+    /**
+     * Tries each starting point with the given budget. {@code STUCK} means that no tried prefix of the witness can be
+     * continued.
+     */
     private Frontier.Move fromWitness(long stepsEach) {
         Frontier.Move worst = Frontier.Move.STUCK;
         int from = tail.size;
@@ -91,10 +93,11 @@ final class OnlineSearch {
     }
 
     private Frontier.Move fromWitness(int from, int time, int kept, long stepsMax) {
-        Arena arena = new Arena();
+        PathTree arena = new PathTree();
         Frontier frontier = atTime(time, kept, arena);
         int patience = (int) Math.min(stepsMax / IMPATIENCE, Integer.MAX_VALUE);
-        Frontier.Move move = new Dive(frontier, problem, tail.events, from, tail.size, stepsMax, patience).run();
+        Frontier.Move move =
+                new SinglePathSearch(frontier, problem, tail.events, from, tail.size, stepsMax, patience).run();
         steps += frontier.steps();
         if (move == Frontier.Move.DONE) {
             witness.cut(kept);
@@ -103,8 +106,11 @@ final class OnlineSearch {
         return move;
     }
 
-    /** A frontier with the configuration that the first so many of the witness lead to, which are those over at that time. */
-    private Frontier atTime(int time, int kept, Arena arena) {
+    /**
+     * Returns a frontier whose only configuration results from the first {@code kept} operations of the witness, at the
+     * given time.
+     */
+    private Frontier atTime(int time, int kept, PathTree arena) {
         Frontier frontier = new Frontier(problem, OnlineObject.REDUCTIONS, Columns.NEVER, 0, arena);
         frontier.beginIn(witness.before(kept));
         boolean[] over = witness.placedBefore(kept);
@@ -116,20 +122,20 @@ final class OnlineSearch {
         return frontier;
     }
 
-    /** Of the event there in the tail. */
+    /** Returns the time of the event at a tail index. */
     private int time(int at) {
         int event = tail.events[at];
         return event < 0 ? problem.completed[~event] : problem.invoked[event];
     }
 
-    /** Whether that operation has begun before the event at {@code time}, and not ended. */
+    /** Returns whether an operation is open just before the event at {@code time}. */
     private boolean isOpen(int number, int time) {
         return problem.invoked[number] < time && problem.completed[number] >= time;
     }
 
     // ---- from the settled frontier
 
-    /** Whether not even a blurred frontier gets through. */
+    /** Returns whether even a blurred frontier cannot pass the tail. */
     private boolean isBlocked() {
         if (!(problem instanceof CellProblem)) {
             return false;
@@ -140,9 +146,9 @@ final class OnlineSearch {
         return move == Frontier.Move.STUCK;
     }
 
-    /** Finds any witness, with so many steps at most. */
+    /** Finds any witness, within the given budget. */
     private Frontier.Move fromSettled(boolean exact, long stepsMax) {
-        Arena arena = new Arena();
+        PathTree arena = new PathTree();
         Frontier frontier = copyOfSettled(Math.min(stepsMax, budget - steps), arena);
         frontier.takeRoot();
         Frontier.Move move = frontier.play(tail.events, 0, tail.size);
@@ -165,7 +171,7 @@ final class OnlineSearch {
         return move;
     }
 
-    private Frontier copyOfSettled(long stepsMax, @Nullable Arena arena) {
+    private Frontier copyOfSettled(long stepsMax, @Nullable PathTree arena) {
         Frontier frontier = new Frontier(problem, OnlineObject.REDUCTIONS, Columns.NEVER, stepsMax, arena);
         frontier.copyOf(settled);
         return frontier;
@@ -174,10 +180,10 @@ final class OnlineSearch {
     // ---- the new witness
 
     /**
-     * Lets the witness go on with what is on the path from {@code first} on, and with what was hidden ({@link
-     * Reduction#UNSEEN_WRITES}) before what hid it.
+     * Extends the witness with the path from index {@code first}. Each hidden write ({@link Reduction#UNSEEN_WRITES})
+     * is inserted before the write that hides it.
      */
-    private void follow(Arena arena, int[] path, int first) {
+    private void follow(PathTree arena, int[] path, int first) {
         for (int at = first; at < path.length; at++) {
             witness.place(arena.operation(path[at]));
         }
@@ -204,7 +210,7 @@ final class OnlineSearch {
             hiding = left;
             witness.append(operation);
         }
-        verify(hiding == 0, "%s hidden are nowhere", hiding);
+        verify(hiding == 0, "%s hidden writes were not placed", hiding);
     }
 
     private boolean isAnswered(int number) {

@@ -4,8 +4,8 @@ import dev.ariadne.checker.history.Operation;
 import java.util.Arrays;
 
 /**
- * The events of an {@link OnlineObject} that its settled frontier has still to go, and the operations in them or open before. Their
- * numbers are given again once the settled frontier is done with them.
+ * The events of an {@link OnlineObject} that its settled frontier has not passed yet, with their operations and those
+ * still open. An operation's number is reused once the settled frontier has finished with it.
  */
 final class OnlineTail {
     enum Fate {
@@ -15,25 +15,25 @@ final class OnlineTail {
         LOST
     }
 
-    // ---- by number
+    // ---- indexed by operation number
 
     Operation[] operations = new Operation[16];
     Fate[] fates = new Fate[16];
 
-    /** How many numbers there are, those counted that may be given again. */
+    /** The count of allocated numbers, including free ones. */
     int numbers;
 
     private int[] free = new int[16];
     private int freed;
 
-    // ---- by place in the tail
+    // ---- indexed by position in the tail
 
-    /** Numbers for invocations, complements for answers. */
+    /** An operation's number for an invocation, or its bitwise complement for a successful completion. */
     int[] events = new int[16];
 
     int size;
 
-    /** {@code operation} is invoked. Returns its number. */
+    /** Records an invocation and returns the operation's number. */
     int add(Operation operation) {
         int number = freed > 0 ? free[--freed] : numbers++;
         if (number >= operations.length) {
@@ -46,7 +46,7 @@ final class OnlineTail {
         return number;
     }
 
-    /** {@code operation} answers. */
+    /** Records a successful completion. */
     void answer(int number, Operation operation) {
         operations[number] = operation;
         fates[number] = Fate.ANSWERED;
@@ -60,7 +60,7 @@ final class OnlineTail {
         events[size++] = event;
     }
 
-    /** The number may be given again. */
+    /** Makes a number available for reuse. */
     void release(int number) {
         if (freed == free.length) {
             free = Arrays.copyOf(free, 2 * freed);
@@ -68,7 +68,7 @@ final class OnlineTail {
         free[freed++] = number;
     }
 
-    /** Forgets the first so many events. */
+    /** Removes the first {@code count} events. */
     void forget(int count) {
         size -= count;
         System.arraycopy(events, count, events, 0, size);

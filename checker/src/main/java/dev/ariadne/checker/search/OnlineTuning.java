@@ -1,11 +1,11 @@
 package dev.ariadne.checker.search;
 
 /**
- * What an {@link OnlineChecker} keeps of each object, and how patient it is.
+ * The memory and step limits of an {@link OnlineChecker} for each object.
  *
- * @param tail how many of the latest events at least are not settled, so that a search for another witness has room
- * @param states fewer states than this are not worth forgetting
- * @param patience how many steps the settled frontier takes at most at a completion before it is blurred
+ * @param tail the minimum number of recent events that stay unsettled, so that a search can reorder them
+ * @param states the number of states below which none are discarded
+ * @param patience the maximum steps that the settled frontier spends on one completion before it is blurred
  */
 record OnlineTuning(int tail, int states, int patience) {
     static final OnlineTuning USUAL = new OnlineTuning(256, 1_024, 1_000);

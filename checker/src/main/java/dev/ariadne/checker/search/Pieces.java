@@ -3,14 +3,14 @@ package dev.ariadne.checker.search;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/** The pieces that texts are made of, to be found at the place in a text where one begins. */
+/** Looks up the written piece that starts at a given offset in a string. */
 final class Pieces {
     static final int NONE = -1;
 
-    /** By number; the empty one, if any, is not sought. */
+    /** The pieces by number. An empty piece is never matched. */
     private final String[] pieces;
 
-    /** Numbers in the order of the pieces. */
+    /** The piece numbers in lexicographic order. */
     private final int[] sorted;
 
     Pieces(String[] pieces) {
@@ -25,8 +25,8 @@ final class Pieces {
     }
 
     /**
-     * Whether no piece begins with another one, so that a text is made of them in one way at most. If a piece begins with another,
-     * so do all between them, and two neighbours show it.
+     * Returns whether no piece is a prefix of another, so that a string has at most one decomposition. Comparing
+     * neighbours suffices, because every piece between a piece and its prefix also has that prefix.
      */
     boolean readable() {
         for (int i = 1; i < sorted.length; i++) {
@@ -42,8 +42,8 @@ final class Pieces {
     }
 
     /**
-     * The piece that begins at {@code from} in {@code text}, or {@code NONE}. It is the last one not after the rest of the text:
-     * one between them would begin with it.
+     * Returns the piece that starts at {@code from} in {@code text}, or {@code NONE}. It must be the last piece that
+     * does not sort after the rest of the text, because any piece in between would have it as a prefix.
      */
     int at(String text, int from) {
         int low = 0;

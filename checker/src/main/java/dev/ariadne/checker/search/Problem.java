@@ -7,24 +7,24 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The question to a search, in numbers: operations, states, and the model's step between them. */
+/** The input of a search in numeric form: operations, states, and the model's step function. */
 abstract class Problem {
-    /** The state that is none. */
+    /** The result of an illegal step. */
     static final int ILLEGAL = -1;
 
-    /** By operation: the time of its invocation. */
+    /** The invocation time of each operation. */
     int[] invoked;
 
-    /** By operation: the time of its completion, {@link Columns#NEVER} if the outcome is unknown. */
+    /** The completion time of each operation, or {@link Columns#NEVER} if it is indeterminate. */
     int[] completed;
 
-    /** By operation: left out of the search, for no order needs it. */
+    /** Whether each operation is left out of the search, because no order needs it. */
     boolean[] dropped;
 
-    /** By operation: whether it changes no state. */
+    /** Whether each operation is read-only. */
     boolean[] reads;
 
-    /** Whether all operations are known from the beginning, and when they end. */
+    /** Whether all operations and their outcomes are known in advance. */
     final boolean seesAhead;
 
     /** The state before any operation. */
@@ -38,14 +38,14 @@ abstract class Problem {
         this.reads = new boolean[invoked.length];
     }
 
-    /** The question whether those operations have an order. */
+    /** Creates the problem for a complete history. */
     static <S> Problem of(Model<S> model, Columns columns, EnumSet<Reduction> reductions) {
         return model instanceof CellModel cells
                 ? new CellProblem(cells, columns, reductions)
                 : new ModelProblem<>(model, columns);
     }
 
-    /** A question without operations; {@link #set} gives it some. */
+    /** Creates an empty problem, to which {@link #set} adds operations. */
     static <S> Problem of(Model<S> model) {
         Columns none = new Columns(List.of());
         return model instanceof CellModel cells
@@ -53,22 +53,22 @@ abstract class Problem {
                 : new ModelProblem<>(model, none);
     }
 
-    /** Says what operation {@code number} is, or is after all. Its times are for the caller to set. */
+    /** Defines or redefines operation {@code number}. The caller sets its times. */
     void set(int number, Operation operation) {
         if (number >= reads.length) {
             widen(Math.max(16, 2 * number));
         }
     }
 
-    // ---- for who learns of operations one by one
+    // ---- online checking
 
-    /** Takes note of an operation that is invoked, or has ended otherwise than was thought, after its times are set. */
+    /** Counts an operation that was just invoked or redefined. Its times must already be set. */
     void count(int operation) {}
 
-    /** Takes back what was noted of an operation that ends, if it may be about to change. What is needed stays needed. */
+    /** Reverses {@link #count} before an operation is redefined. Values that were needed stay needed. */
     void discount(int operation) {}
 
-    /** Takes over what {@code other}, a problem of the same model, has noted. */
+    /** Copies the counts of {@code other}, which has the same model. */
     void countAs(Problem other) {}
 
     void widen(int capacity) {
@@ -78,15 +78,15 @@ abstract class Problem {
         reads = Arrays.copyOf(reads, capacity);
     }
 
-    /** How many states have a number. */
+    /** Returns the number of states that have been numbered. */
     abstract int states();
 
-    /** The number of the state that has {@code number} in {@code other}, a problem of the same model. */
+    /** Translates a state number from {@code other}, which has the same model. */
     abstract int stateOf(Problem other, int number);
 
-    /** The state after {@code operation}, or {@link #ILLEGAL}. */
+    /** Returns the state after {@code operation}, or {@link #ILLEGAL}. */
     abstract int step(int state, int operation);
 
-    /** Whether the two do the same in every state. */
+    /** Returns whether two operations behave the same in every state. */
     abstract boolean same(int operation, int other);
 }

@@ -9,15 +9,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues as {@link QueueZones} knows them, with operations that found nothing, and with lost ones that may have taken anything.
+ * Extends {@link QueueZones} to dequeues that found the queue empty, and to indeterminate dequeues that may have
+ * removed any element.
  *
- * <p>Who finds nothing needs a <em>gap</em>: a moment at which no element has certainly been put and cannot have been taken yet
- * (Henzinger, Sezgin and Vafeiadis 2013, §4). Gaps are sought right before completions, since invocations in between only help. Each
- * element then lies between two gaps as a whole, and what is said of queues without such answers holds of what lies between.
+ * <p>An empty dequeue needs a <em>gap</em>: a moment at which no element is certainly enqueued and certainly not yet
+ * dequeued (Henzinger, Sezgin and Vafeiadis 2013, §4). Only moments just before completions are tried, because more
+ * invocations can only help. Each element then lies entirely between two gaps, and the rules of {@link QueueZones}
+ * apply between them.
  *
- * <p>A lost operation can take one element, at any time after its invocation. So if an element that nobody is known to take has to be
- * gone by some time, one of those that were invoked before has taken it, no matter which. Without gaps this is exact; with them it may
- * depend on where they are, of which two ways are tried.
+ * <p>An indeterminate dequeue can remove one element at any time after its invocation. If an element without a known
+ * dequeue must be gone by some time, any indeterminate dequeue invoked before then may have removed it. Without gaps
+ * this is exact. With gaps, the result may depend on their positions, so both the latest and the earliest positions are
+ * tried.
  */
 final class QueueGaps {
     private enum Found {
@@ -26,29 +29,29 @@ final class QueueGaps {
         UNSURE
     }
 
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
     private static final int NEVER = Integer.MAX_VALUE;
 
     private final QueueZones.Columns columns;
     private final Completions completions;
     private final boolean ordered;
 
-    /** By operation: how many completed before it did. */
+    /** For each operation, the number of completions before its own. */
     private final int[] completedAs;
 
-    /** By how many completed before: how many lost operations were invoked by then that may take something. */
+    /** For each number of completions, how many indeterminate dequeues had been invoked by then. */
     private final int[] lostBy;
 
-    /** By element: whether a lost operation takes it in the order that was found last. */
+    /** For each element, whether an indeterminate dequeue removes it in the most recently found order. */
     private final boolean[] lost;
 
-    /** Elements that lost operations take, in the order in which they have to be gone. */
+    /** The elements that indeterminate dequeues remove, in order of their deadlines. */
     private final List<Integer> losses = new ArrayList<>();
 
-    /** Beside each: how many completed before it has to be. */
+    /** The deadline of each of those elements, as a number of completions. */
     private final List<Integer> lossesAt = new ArrayList<>();
 
-    /** The gaps that were used last, each as how many completed before. */
+    /** The most recently chosen gaps, each as the number of completions before it. */
     private final List<Integer> gaps = new ArrayList<>();
 
     QueueGaps(QueueZones.Columns columns, Completions completions, boolean ordered) {
@@ -70,7 +73,7 @@ final class QueueGaps {
         }
     }
 
-    /** Null if it cannot tell. */
+    /** Returns null if the history cannot be decided. */
     @Nullable
     ObjectVerdict run(List<Operation> operations, Limits limits) {
         int explained = 0;
@@ -91,7 +94,7 @@ final class QueueGaps {
                 columns.count(), columns.count(), limits.order() ? order(operations) : List.of());
     }
 
-    /** Whether the first so many completions have an order. */
+    /** Returns whether the first {@code count} completions have an order. */
     private Found find(int count) {
         boolean[] free = free(count);
         for (boolean late : new boolean[] {true, false}) {
@@ -108,7 +111,7 @@ final class QueueGaps {
 
     // ---- gaps
 
-    /** By how many completed before: whether nothing need be in the queue then. */
+    /** Returns, for each number of completions, whether the queue can be empty at that time. */
     private boolean[] free(int count) {
         int[] kept = new int[count + 1];
         int[] takable = new int[count + 1];
@@ -132,30 +135,33 @@ final class QueueGaps {
         return free;
     }
 
-    /** How many had completed when {@code element} was certainly there, of so many. */
+    /**
+     * Returns the number of completions after which {@code element} is certainly enqueued, considering only the first
+     * {@code count}.
+     */
     private int put(int element, int count) {
         int putter = columns.putter[element];
-        return putter == NOBODY || completedAs[putter] >= count ? NEVER : completedAs[putter] + 1;
+        return putter == NONE || completedAs[putter] >= count ? NEVER : completedAs[putter] + 1;
     }
 
-    /** How many had completed when somebody who takes {@code element} was invoked. */
+    /** Returns the number of completions before the dequeue of {@code element} was invoked. */
     private int asked(int element) {
         int taker = columns.taker[element];
-        return taker == NOBODY ? NEVER : completions.before(taker);
+        return taker == NONE ? NEVER : completions.before(taker);
     }
 
     private boolean isTaken(int element, int count) {
         int taker = columns.taker[element];
-        return taker != NOBODY && completedAs[taker] < count;
+        return taker != NONE && completedAs[taker] < count;
     }
 
-    /** Gives each operation that found nothing a gap, as late or as early as there is one. False if one has none. */
+    /** Assigns each empty dequeue its latest or earliest possible gap. Returns false if one has no gap. */
     private boolean chooseGaps(boolean[] free, int count, boolean late) {
         gaps.clear();
         int last = -1;
         for (int k = 0; k < count; k++) {
             int number = completions.operation(k);
-            if (columns.element[number] == NOBODY && last < completions.before(number)) {
+            if (columns.element[number] == NONE && last < completions.before(number)) {
                 int from = completions.before(number);
                 int gap = late ? k : from;
                 while (gap >= from && gap <= k && !free[gap]) {
@@ -173,7 +179,9 @@ final class QueueGaps {
 
     // ---- elements
 
-    /** Goes through so many completions, and lets lost operations take what has to be gone. */
+    /**
+     * Processes the first {@code count} completions, and assigns elements that must be gone to indeterminate dequeues.
+     */
     private Found sweep(int count) {
         Arrays.fill(lost, false);
         losses.clear();
@@ -198,7 +206,7 @@ final class QueueGaps {
             }
             int number = completions.operation(k);
             int element = columns.element[number];
-            if (element == NOBODY) {
+            if (element == NONE) {
                 continue;
             }
             int putter = columns.putter[element];
@@ -207,7 +215,7 @@ final class QueueGaps {
                 sinceGap.add(element);
                 continue;
             }
-            if (putter == NOBODY || completions.before(putter) > k || gone[element]) {
+            if (putter == NONE || completions.before(putter) > k || gone[element]) {
                 return Found.NONE;
             }
             gone[element] = true;
@@ -235,7 +243,7 @@ final class QueueGaps {
         lossesAt.add(at);
     }
 
-    // ---- an order
+    // ---- building an order
 
     private List<Operation> order(List<Operation> operations) {
         int[] begins = new int[gaps.size()];
@@ -260,7 +268,7 @@ final class QueueGaps {
         }
         for (int k = 0; k < completions.size(); k++) {
             int number = completions.operation(k);
-            if (columns.element[number] == NOBODY) {
+            if (columns.element[number] == NONE) {
                 int gap = 0;
                 while (gaps.get(gap) < completions.before(number)) {
                     gap++;

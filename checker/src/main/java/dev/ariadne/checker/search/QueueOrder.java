@@ -9,13 +9,14 @@ import java.util.PriorityQueue;
 import java.util.function.IntToLongFunction;
 
 /**
- * An order of the operations of a queue that has one, see {@link QueueZones}.
+ * Builds a valid order for a queue history that {@link QueueZones} has found linearizable.
  *
- * <p>If elements leave in order, they are first put in a row, one after another, each such that none of the others left has to come
- * before: it is put before any other has been, and taken before any other has been. Of all that fulfil the first, the one whose taking
- * begins first fulfils the second, as some element does. Then each is put when it and all before it in the row have been invoked
- * to be put, and taken when the same is true of taking. Both are in time: what was invoked last, and comes earlier in the row,
- * would have had to come later otherwise. And nothing is taken before it is put.
+ * <p>For a FIFO queue, the elements are ordered first. The next element must be one that no remaining element precedes,
+ * in either enqueue or dequeue order. Among those that satisfy the first condition, the one whose dequeue is invoked
+ * first satisfies the second, because some element does. Each element is then enqueued as soon as its own enqueue and
+ * those of all earlier elements have been invoked, and likewise for dequeues. Both points are within the operations'
+ * intervals, or the earlier element with the latest invocation would have been ordered later. No element is dequeued
+ * before it is enqueued.
  */
 final class QueueOrder {
     private static final long NEVER = Integer.MAX_VALUE;
@@ -28,18 +29,18 @@ final class QueueOrder {
         this.ordered = ordered;
     }
 
-    /** Those that took effect. */
+    /** Returns the operations that took effect, in a valid order. */
     List<Operation> of(List<Operation> operations) {
         return of(operations, new int[0], List.of(), Map.of());
     }
 
     /**
-     * The same where the queue is empty now and then.
+     * Like {@link #of(List)}, for a history in which the queue is sometimes empty.
      *
-     * @param gaps the numbers of the first operations that are invoked after the queue is empty
-     * @param empty beside each the operations that find it so, and if elements leave in any order those before them that nobody
-     *     heard of again, since it does not matter which of them takes what
-     * @param lost the elements that these take, each with the number of its gap
+     * @param gaps for each gap, the number of the first operation invoked after it
+     * @param empty for each gap, the dequeues that find the queue empty; for an unordered queue they are preceded by
+     *     the indeterminate dequeues that empty it, which are interchangeable
+     * @param lost maps each element that those indeterminate dequeues remove to its gap
      */
     List<Operation> of(List<Operation> operations, int[] gaps, List<List<Integer>> empty, Map<Integer, Integer> lost) {
         List<List<Integer>> between = new ArrayList<>();
@@ -55,7 +56,7 @@ final class QueueOrder {
         int put = 0;
         int taken = 0;
         for (int gap = 0; gap <= gaps.length; gap++) {
-            int begin = gap == 0 ? 0 : gaps[gap - 1] - 1; // the last one that was invoked before
+            int begin = gap == 0 ? 0 : gaps[gap - 1] - 1; // the last operation invoked before the gap
             for (int number : gap == 0 ? List.<Integer>of() : empty.get(gap - 1)) {
                 keys[count] = (long) begin << Integer.SIZE | count;
                 numbers[count++] = number;
@@ -81,7 +82,7 @@ final class QueueOrder {
         return order;
     }
 
-    /** What is never taken stays after the last. */
+    /** An element that is never dequeued comes after the last gap. */
     private int gapsBefore(int element, int[] gaps) {
         int taker = columns.taker[element];
         int last = Math.max(columns.putter[element], taker);
@@ -92,7 +93,7 @@ final class QueueOrder {
         return before;
     }
 
-    /** The elements that were put as far as anyone knows. */
+    /** Returns the elements that are known to have been enqueued. */
     private List<Integer> present() {
         List<Integer> present = new ArrayList<>();
         for (int element = 0; element < columns.elements(); element++) {
@@ -122,15 +123,15 @@ final class QueueOrder {
         return row;
     }
 
-    /** When it may first be taken. */
+    /** Returns the earliest time at which an element can be dequeued. */
     private long asked(int element) {
         int taker = columns.taker[element];
         return taker < 0 ? NEVER : columns.invoked[Math.max(taker, columns.putter[element])];
     }
 
-    /** Elements by the time of something, the earliest first. */
+    /** Iterates over elements in ascending order of some time. */
     private static final class Ends {
-        /** Times, each with its element in the lower half. */
+        /** Each key has a time in its upper half and an element in its lower half. */
         private final long[] keys;
 
         private int next;
@@ -146,7 +147,7 @@ final class QueueOrder {
             return next < keys.length;
         }
 
-        /** The time of the next one. */
+        /** Returns the time of the next element. */
         long next() {
             return keys[next] >>> Integer.SIZE;
         }

@@ -11,33 +11,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues, empty at first, into which each element is put once, and whose answers say what was taken.
+ * The fast path for an initially empty queue in which each element is enqueued once and each dequeue reports its
+ * element.
  *
- * <p>There is an order exactly if
+ * <p>A valid order exists if and only if all of these hold, where "before" and "after" refer to real time:
  *
- * <ol>
- *   <li>no element is taken before it is put, that is, by an operation that completed before the one that put it was invoked,
- *   <li>no element is taken twice, and
- *   <li>if elements leave in order: no element {@code b} is taken, of two of which {@code a} was put before {@code b}, unless
- *       {@code a} is taken, and not after {@code b}; "before" and "after" in real time.
- * </ol>
+ * <ul>
+ *   <li>Rule 1: no dequeue completes before the enqueue of its element is invoked.
+ *   <li>Rule 2: no element is dequeued twice.
+ *   <li>Rule 3, for FIFO queues: if {@code a} is enqueued before {@code b} and {@code b} is dequeued, then {@code a} is
+ *       dequeued too, and not after {@code b}.
+ * </ul>
  *
- * <p>These are the patterns of Henzinger, Sezgin and Vafeiadis (2013, §4) but for answers that there is nothing, which are left to
- * {@link QueueGaps}. If elements leave in any order, each is an object of its own, and 1 and 2 are all.
+ * <p>These are the patterns of Henzinger, Sezgin and Vafeiadis (2013, §4), except for empty dequeues, which
+ * {@link QueueGaps} handles. In an unordered queue each element is independent, so rules 1 and 2 suffice.
  *
- * <p>Otherwise let what takes an element begin no earlier than what puts it: as long as 1 holds, this forbids no order and makes
- * nothing break 3. Say that {@code a} precedes {@code b} if it is put before {@code b} is, or taken before {@code b} is,
- * what is never taken being taken after all else. A shortest cycle of this alternates between the two reasons. Were it longer than two, with
- * {@code a} put before {@code b}, {@code b} taken before {@code c}, {@code c} put before {@code d}, then {@code a} would be put before
- * {@code d} or {@code c} before {@code b}, as intervals are, and either makes a shorter one. A cycle of two breaks 3. So
- * the elements can be put in a row, of which {@link QueueOrder} makes an order of the operations.
+ * <p>For a FIFO queue, assume that no dequeue begins before its enqueue. Given rule 1, this excludes no order and does
+ * not affect rule 3. Say that {@code a} precedes {@code b} if it is enqueued or dequeued before {@code b}, where an
+ * element that is never dequeued counts as dequeued last. A shortest cycle in this relation alternates between the two
+ * reasons. Suppose that it is longer than two, with {@code a} enqueued before {@code b}, {@code b} dequeued before
+ * {@code c}, and {@code c} enqueued before {@code d}. In an interval order, {@code a} is then enqueued before
+ * {@code d}, or {@code c} before {@code b}, and either gives a shorter cycle. A cycle of length two violates rule 3.
+ * The elements can therefore be ordered, and {@link QueueOrder} derives an order of the operations.
  *
- * <p>Point 3 fails first when {@code b} has been taken and no operation that takes {@code a} was invoked yet: whether one that is
- * open takes effect is ours to say. One that takes an element that nobody knows may be left out, but may also explain what
- * nothing else does: with such, this can only find that there is an order, and leaves the rest to {@link QueueGaps}.
+ * <p>Rule 3 first fails when {@code b} has been dequeued and no dequeue of {@code a} has been invoked, because the
+ * checker may choose whether an open dequeue takes effect. A dequeue of an unknown element may be omitted, but may also
+ * be the only explanation. If there are such dequeues, this class can only confirm an order, and leaves other cases to
+ * {@link QueueGaps}.
  */
 final class QueueZones implements FastPath {
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
     @Override
     public <S> @Nullable ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
@@ -57,29 +60,29 @@ final class QueueZones implements FastPath {
         return verdict == null ? new QueueGaps(columns, completions, queue.ordered()).run(operations, limits) : verdict;
     }
 
-    /** The operations as numbers, counting in order of invocation. */
+    /** The operations in numeric form, in order of invocation. */
     static final class Columns {
         final int[] invoked;
 
-        /** By operation: the event, {@code Integer.MAX_VALUE} unless its answer is known. */
+        /** The completion event of each operation, or {@code Integer.MAX_VALUE} if it has no response. */
         final int[] completed;
 
-        /** By operation: the element it put or took, or -1. */
+        /** The element that each operation enqueued or dequeued, or -1. */
         final int[] element;
 
-        /** By element: what put it, or {@code NOBODY}. */
+        /** The enqueue of each element, or {@code NONE}. */
         final int[] putter;
 
-        /** By element: the first that took it, or {@code NOBODY}. */
+        /** The first dequeue of each element, or {@code NONE}. */
         final int[] taker;
 
         private final ValueNumbers elements = new ValueNumbers();
         private int count;
 
-        /** Those that took what nobody knows, if anything. */
+        /** The indeterminate dequeues. */
         final List<Integer> lost = new ArrayList<>();
 
-        /** Whether some answered that there was nothing. */
+        /** Whether some dequeue found the queue empty. */
         boolean findsNothing;
 
         Columns(int size) {
@@ -92,7 +95,7 @@ final class QueueZones implements FastPath {
 
         private static int[] filled(int length) {
             int[] cells = new int[length];
-            Arrays.fill(cells, NOBODY);
+            Arrays.fill(cells, NONE);
             return cells;
         }
 
@@ -100,12 +103,12 @@ final class QueueZones implements FastPath {
             return elements.size();
         }
 
-        /** How many operations did not fail. */
+        /** Returns the number of operations that did not fail. */
         int count() {
             return count;
         }
 
-        /** False if these are not operations of this kind. */
+        /** Returns false if this fast path does not apply to the operations. */
         boolean addAll(QueueModel<?> queue, List<Operation> operations) {
             int number = 0;
             for (Operation operation : operations) {
@@ -128,7 +131,7 @@ final class QueueZones implements FastPath {
             if (turn.puts() != null) {
                 int put = elements.of(turn.puts());
                 element[number] = put;
-                boolean first = putter[put] == NOBODY;
+                boolean first = putter[put] == NONE;
                 putter[put] = number;
                 return first;
             }
@@ -142,31 +145,31 @@ final class QueueZones implements FastPath {
             }
             int taken = elements.of(turn.takes());
             element[number] = taken;
-            if (taker[taken] == NOBODY) {
+            if (taker[taken] == NONE) {
                 taker[taken] = number;
                 return true;
             }
-            // of two at the same time either may be the one, and where order matters it matters which
+            // Either of two concurrent dequeues may be the valid one, and in a FIFO queue the choice matters.
             return !queue.ordered() || completed[taker[taken]] < invoked[number];
         }
     }
 
-    /** Goes through the completions and stops at the first that leaves no order. */
+    /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private final Columns columns;
         private final Completions completions;
         private final boolean ordered;
 
-        /** By element: whether an operation that took it has completed. */
+        /** For each element, whether its dequeue has completed. */
         private final boolean[] gone;
 
-        /** Elements that certainly were put, in order of these completions, which are beside them. */
+        /** The elements whose enqueues have completed, in that order. {@link #arrivals} has the completions. */
         private final int[] arrived;
 
         private final int[] arrivals;
         private int arrivedCount;
 
-        /** Position in {@code arrived}. Invariant: operations that take what stands before it have been invoked. */
+        /** An index into {@code arrived}. Invariant: the dequeues of all earlier elements have been invoked. */
         private int waiting;
 
         Sweep(Columns columns, Completions completions, boolean ordered) {
@@ -197,10 +200,10 @@ final class QueueZones implements FastPath {
             return ObjectVerdict.linearizable(columns.count, columns.count, order);
         }
 
-        /** False if an operation that took {@code element} and completes as the {@code k}-th leaves no order. */
+        /** Processes a dequeue of {@code element} as completion {@code k}. Returns false if no valid order remains. */
         private boolean take(int element, int k) {
             int putter = columns.putter[element];
-            if (putter == NOBODY || completions.before(putter) > k || gone[element]) {
+            if (putter == NONE || completions.before(putter) > k || gone[element]) {
                 return false;
             }
             gone[element] = true;
@@ -211,10 +214,10 @@ final class QueueZones implements FastPath {
             return !(ordered && overtakes);
         }
 
-        /** Whether an operation that takes {@code element} was invoked before the {@code k}-th completion. */
+        /** Returns whether a dequeue of {@code element} was invoked before completion {@code k}. */
         private boolean isAsked(int element, int k) {
             int taker = columns.taker[element];
-            return taker != NOBODY && completions.before(taker) <= k;
+            return taker != NONE && completions.before(taker) <= k;
         }
     }
 }

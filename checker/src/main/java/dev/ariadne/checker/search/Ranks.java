@@ -1,28 +1,28 @@
 package dev.ariadne.checker.search;
 
 /**
- * Some events of a recording, and how many of them come before any. In a bit for each event of the span, and without a branch that
- * depends on how they are mixed, which would cost more than all else.
+ * A set of event numbers that can count its members before any event. It uses one bit per event in its range, and
+ * avoids data-dependent branches, which would dominate the cost.
  */
 final class Ranks {
-    /** Worth its memory if there are at most so many events of the span for each that is marked. */
+    /** The bit set is worth its memory if the range has at most this many events per marked one. */
     private static final int SPARSE = 256;
 
     private final int first;
 
     private final int last;
 
-    /** By event, counted from the first: whether it is marked. */
+    /** One bit per event, starting at {@link #first}. */
     private final long[] marks;
 
-    /** By word of {@link #marks}: how many are marked before it, once they are counted. */
+    /** The number of marked events before each word of {@link #marks}. Filled by {@link #count}. */
     private final int[] ranks;
 
-    /** None marked yet of the events from {@code first} to {@code last}. */
+    /** Creates an empty set for the events from {@code first} to {@code last}. */
     Ranks(int first, int last) {
         this.first = first;
         this.last = last;
-        // a word more, for the rank of what comes after the last
+        // One extra word holds the rank of events after the last.
         marks = new long[((last - first + 1) >> 6) + 1];
         ranks = new int[marks.length];
     }
@@ -36,7 +36,7 @@ final class Ranks {
         marks[at >> 6] |= 1L << at;
     }
 
-    /** Counts what is marked, after which nothing more is. Returns how many events that are. */
+    /** Computes the ranks and returns the number of marked events. No event may be marked afterwards. */
     int count() {
         int count = 0;
         for (int word = 0; word < marks.length; word++) {
@@ -46,7 +46,7 @@ final class Ranks {
         return count;
     }
 
-    /** How many events are marked before {@code event}, which may come after the last. */
+    /** Returns the number of marked events before {@code event}, which may be beyond the range. */
     int before(int event) {
         int at = Math.min(event, last + 1) - first;
         return ranks[at >> 6] + Long.bitCount(marks[at >> 6] & ((1L << at) - 1));

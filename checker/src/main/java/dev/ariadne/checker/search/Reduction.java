@@ -1,68 +1,75 @@
 package dev.ariadne.checker.search;
 
 /**
- * What {@link Frontier} leaves out of its search, each with the reason why nothing is lost. Tests switch them off one by one; the
- * verdict, failing event included, stays the same.
+ * The pruning rules of {@link Frontier}, each with the argument for its soundness. Tests disable them one at a time,
+ * and check that the verdict and the failing event stay the same.
  *
- * <p>Throughout, a <em>configuration</em> is a state of the object, the open operations that are used (linearized), and those that
- * are owed (answered in the end, and not linearized). What may follow a configuration depends on nothing else.
+ * <p>A <em>configuration</em> consists of the object's state, the open operations that are <em>used</em> (already
+ * linearized), and those that are <em>owed</em> (will succeed, but are not linearized yet). Its possible continuations
+ * depend on nothing else.
  */
 enum Reduction {
     /**
-     * An operation that changes no state is linearized as soon as it is legal. Moved there from wherever a longer order has it, it
-     * is legal, and neither leaving its old place nor taking its new one changes a state.
+     * A read-only operation is linearized as soon as it is legal. In any valid order it can be moved to that point: it
+     * is legal there, and moving it changes no state.
      */
     EAGER_READS,
 
     /**
-     * Of equal open operations the one that completes first is linearized first, and of those that never complete the oldest. In an
-     * order that uses a later one and has the earlier one after it, the two can change places: both are open, and what is in
-     * time for the earlier completion is for the later. If it does not have the earlier one at all, since that is of unknown
-     * outcome or no longer owed, it can take the place of the later one, unless that is owed.
+     * Among equivalent open operations, the one that completes first is linearized first, and among indeterminate ones
+     * the oldest. If an order has the later one before the earlier one, the two can be swapped: both are open, and a
+     * point that meets the earlier deadline also meets the later one. If the order omits the earlier one, because it is
+     * indeterminate or no longer owed, it can replace the later one unless that is owed.
      */
     EQUALS_IN_TURN,
 
     /**
-     * Only minimal configurations are kept: of two with the same state, one with no operation used or owed that the other does not
-     * use or owe makes the other superfluous. What follows the other can follow it: nothing in there is used already, and
-     * everything owed is in there.
+     * Only minimal configurations are kept. A configuration dominates another with the same state if its used and owed
+     * operations are subsets of the other's. Every continuation of the other is also valid for it, because that
+     * continuation reuses no used operation and includes every owed one.
      */
     ANTICHAIN,
 
     /**
-     * For cells. When an operation is linearized that writes whatever it finds, or whatever but one value, every other open write
-     * (of another value than that one) is no longer owed: it can have happened just before, unseen. It may still be used later, until
-     * it completes. Conversely, in search of an order for a completion, a write, or one of unknown outcome, is tried only if an open
-     * operation that is owed, or that is of unknown outcome and leads on to a value waited for, waits for its value; or for any
-     * value but the one that is there, or but one that an owed write leaves. Otherwise the next operation to change the
-     * state overwrites it unseen, with all that it has hidden, and leaving it out, or owing it no longer, is as good.
+     * For cells. Linearizing a write that requires no particular value <em>hides</em> every other open write, except
+     * writes of a value that it refuses. A hidden write is no longer owed, because it can have taken effect just
+     * before, unobserved. It can still be used until it completes.
+     *
+     * <p>Conversely, on the way to a completion, an unconditional or indeterminate write is tried only if some
+     * operation is waiting for it. The waiting operation must be owed, or be indeterminate and lead to an awaited
+     * value. It waits if it requires the written value, or refuses the current value or that of an owed write.
+     * Otherwise the next write would overwrite the tried one unobserved, along with all writes that it hid, so omitting
+     * or hiding it is just as good.
      */
     UNSEEN_WRITES,
 
     /**
-     * For cells. An operation of unknown outcome is left out if no operation looks for the value that it leaves: in an order that
-     * has it, what follows up to the next change looks for no value, and can do without it. For the same reason it is forgotten
-     * when the last operation that looks for its value has completed, or the first, if it alone leaves that value: by then it has
-     * been used in every configuration. And since each one that is used needs somebody of its own who looks for its value before the
-     * next change, of lost writes of one value no more are needed than look for it, the oldest. (Not while there are operations that
-     * refuse a value: those see any other one.)
+     * For cells. An indeterminate write is dropped if no operation observes its value. In an order that contains it,
+     * the operations up to the next write observe nothing, so they do not need it.
+     *
+     * <p>For the same reason, it is dropped once the last observer of its value has completed. If it is the only writer
+     * of that value, the first observer suffices, because every configuration has used the write by then. Each used
+     * write needs its own observer before the next write, so only as many indeterminate writes of a value are kept as
+     * there are observers, oldest first. None of this applies while some operation refuses a value, because that
+     * operation observes every other value.
      */
     UNREAD_LOST_WRITES,
 
     /**
-     * For cells. All values that no remaining operation looks for or refuses, seen from the configuration, are one value: every
-     * operation does the same in each of them.
+     * For cells. All values that no remaining operation of a configuration requires or refuses are merged into one,
+     * because every operation behaves the same in each of them.
      */
     DEAD_VALUES,
 
     /**
-     * For cells. A value that only one operation leaves, or none but the beginning, is not left while an operation that will have
-     * answered needs it, and not written unseen either: it never comes back, and that operation would have no place. So with any value
-     * that no open operation leaves, and none that begins before that one completes.
+     * For cells. A value with only one writer, or none but the initial state, is neither overwritten nor hidden while a
+     * successful operation still needs it. The value could never return, so that operation could not be linearized. The
+     * same applies to any value that has no open writer and none that is invoked before that operation completes.
      *
-     * <p>This looks into the future, so that the search may fail before the first completion that no order explains. It is exact
-     * for the history up to a horizon if only answers up to there count; {@link FrontierEngine} looks for the horizon. Online the
-     * horizon is now: later operations leave no value in time for those that have answered.
+     * <p>This rule looks ahead, so the search may fail before the first completion that no order explains. It is exact
+     * for the history up to a horizon if only completions up to that horizon count, and {@link FrontierEngine} searches
+     * for that horizon. Online, the horizon is the present, because later writes come too late for operations that have
+     * already completed.
      */
     NEEDED_VALUES
 }

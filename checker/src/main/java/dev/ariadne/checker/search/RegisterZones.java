@@ -10,13 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cells of which every value is written at most once, by a write or a compare-and-set, and the initial one never: reads then name
- * their writers, compare-and-sets their predecessors, and {@link Chains} does the rest. An operation that only refuses a value
- * has no place in a chain; histories with such are not of this kind.
+ * The fast path for cells in which every value is written at most once, by a write or a compare-and-set, and the
+ * initial value is never written. Each read then identifies its writer, each compare-and-set identifies its
+ * predecessor, and {@link Chains} decides the rest. It does not apply if an operation only refuses a value, because
+ * such an operation has no place in a chain.
  *
- * <p>An operation still open, or of unknown outcome, counts only if something that completed needs it: if its value was seen, or
- * was swapped for one that counts. Any other one can be left out of an order: between it and the next write are only operations
- * that saw its value or swapped it, and they are open or unknown themselves and are left out with it.
+ * <p>An open or indeterminate operation counts only if a completed one needs it: its value was read, or was swapped for
+ * a value that counts. Any other can be omitted from an order. The operations between it and the next write read or
+ * swapped its value, so they are open or indeterminate too, and are omitted with it.
  */
 final class RegisterZones implements FastPath {
     @Override
@@ -33,17 +34,20 @@ final class RegisterZones implements FastPath {
     }
 
     private static final class Columns {
-        final Placed placed;
+        final PlacedOperations placed;
         final ValueNumbers values = new ValueNumbers();
 
-        /** By value: the one that its writer has to find, and one; 0, or beyond the end, if any will do. */
+        /**
+         * For each value, the value that its writer requires, plus one. Zero or a missing entry means that it requires
+         * none.
+         */
         private int[] found = new int[0];
 
         Columns(int size) {
-            placed = new Placed(size);
+            placed = new PlacedOperations(size);
         }
 
-        /** False if these are not operations of this kind. */
+        /** Returns false if this fast path does not apply to the operations. */
         boolean addAll(CellModel model, List<Operation> operations) {
             int initial = values.of(model.initial().value());
             for (Operation operation : operations) {
@@ -77,19 +81,19 @@ final class RegisterZones implements FastPath {
             found[written] = before + 1;
         }
 
-        /** The value that the writer of that one has to find, or -1 if any will do. */
+        /** Returns the value that the writer of {@code written} requires, or -1 if it requires none. */
         int found(int written) {
             return written < found.length ? found[written] - 1 : -1;
         }
     }
 
-    /** Goes through the completions and stops at the first that leaves no order. */
+    /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private final Columns columns;
         private final Completions completions;
         private final Chains chains;
 
-        /** Values that a completion newly needs, each before the one that its writer has to find. */
+        /** The values that a completion newly needs, each followed by the value that its writer requires. */
         private int[] needed = new int[4];
 
         Sweep(Columns columns, Completions completions) {
@@ -99,11 +103,11 @@ final class RegisterZones implements FastPath {
         }
 
         ObjectVerdict run(List<Operation> operations, Limits limits) {
-            Placed placed = columns.placed;
+            PlacedOperations placed = columns.placed;
             for (int k = 0; k < completions.size(); k++) {
                 int number = completions.operation(k);
                 int value = placed.value(number);
-                boolean explained = value == Placed.NOWHERE
+                boolean explained = value == PlacedOperations.NOWHERE
                         || (need(value, k) && chains.complete(value, completions.before(number), k));
                 if (!explained) {
                     return placed.notLinearizable(number);
@@ -112,14 +116,17 @@ final class RegisterZones implements FastPath {
             return placed.linearizable(operations, limits, chains::row);
         }
 
-        /** Takes in the writers that {@code value} needs; false if they cannot all have written it by the {@code k}-th completion. */
+        /**
+         * Adds the writers that {@code value} depends on. Returns false if they cannot all have run by completion
+         * {@code k}.
+         */
         private boolean need(int value, int k) {
             int count = 0;
             int before = value;
             while (before >= 0 && !chains.inUse(before)) {
                 int writer = columns.placed.writer(before);
                 boolean circular = count == columns.values.size();
-                if (writer == Placed.NOBODY || completions.before(writer) > k || circular) {
+                if (writer == PlacedOperations.NONE || completions.before(writer) > k || circular) {
                     return false;
                 }
                 if (count == needed.length) {

@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets from which elements are removed. Between two reads the elements have nothing to do with each other: so what is kept is not
- * each state that the set may be in, but the states that each {@link Member} may be in, and which reads have happened.
+ * The fast path for sets with removals. Elements are independent between two reads. Instead of every possible state of
+ * the set, it therefore tracks the possible states of each {@link SetMember}, and which reads have been linearized.
  *
- * <p>As in {@link Frontier}, an operation happens when it completes, or before that to make way for another. So a read that is open
- * needs to happen before a completion only if that changes what it sees, or if another read follows that sees something else. Reads
- * that see the same happen together.
+ * <p>As in {@link Frontier}, an operation is linearized at its completion, or earlier only to enable another one. An
+ * open read must precede a completion only if that completion changes its result, or if a read with a different result
+ * follows. Reads with the same result are linearized together.
  *
- * <p>An order is not kept. Who wants one is told nothing.
+ * <p>This path does not track an order, so it does not apply if one is requested.
  */
 final class SetReads implements FastPath {
     private static final int READS_MAX = Long.SIZE;
@@ -33,8 +33,8 @@ final class SetReads implements FastPath {
                 : null;
     }
 
-    /** What is possible: by element its states, and a bit for each open read that has happened. */
-    @SuppressWarnings("ArrayRecordComponent") // compared by what they hold
+    /** The possible states of each element, and one bit for each open read that has been linearized. */
+    @SuppressWarnings("ArrayRecordComponent") // equals compares the contents
     private record Possibility(long[][] members, long happened) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -55,17 +55,17 @@ final class SetReads implements FastPath {
         private final long budget;
         private final ValueNumbers elements = new ValueNumbers();
 
-        /** By operation. */
+        /** The change that each operation makes, or null. {@link #sights} has the results of reads. */
         private final @Nullable Change[] changes;
 
         private final @Nullable BitSet[] sights;
 
-        /** By operation that is open: its place in {@link Member} or among {@link #reads}. */
-        private final int[] places;
+        /** The slot of each open operation, in its {@link SetMember} or in {@link #reads}. */
+        private final int[] slots;
 
-        private Member[] members = new Member[0];
+        private SetMember[] members = new SetMember[0];
 
-        /** By place: what the open reads see. */
+        /** The result of the open read in each slot. */
         private final @Nullable BitSet[] reads = new BitSet[READS_MAX];
 
         private Set<Possibility> now = new LinkedHashSet<>();
@@ -77,10 +77,10 @@ final class SetReads implements FastPath {
             this.budget = budget;
             changes = new Change[columns.size];
             sights = new BitSet[columns.size];
-            places = new int[columns.size];
+            slots = new int[columns.size];
         }
 
-        /** Null if there is too much to keep. */
+        /** Returns null if the budget or a capacity is exceeded. */
         @Nullable
         ObjectVerdict run() {
             if (!look()) {
@@ -97,7 +97,7 @@ final class SetReads implements FastPath {
             return ObjectVerdict.linearizable(columns.size, steps);
         }
 
-        /** Takes note of all operations. False if one is none of a set's. */
+        /** Indexes all operations. Returns false if one is not a set operation. */
         private boolean look() {
             set.elements().forEach(elements::of);
             int first = elements.size();
@@ -117,42 +117,42 @@ final class SetReads implements FastPath {
                     elements.of(changes[number].element());
                 }
             }
-            members = new Member[elements.size()];
+            members = new SetMember[elements.size()];
             long[][] states = new long[members.length][];
             for (int element = 0; element < members.length; element++) {
-                members[element] = new Member();
+                members[element] = new SetMember();
                 states[element] = new long[] {element < first ? 1 : 0};
             }
             now.add(new Possibility(states, 0));
             return true;
         }
 
-        private Member member(Change change) {
+        private SetMember member(Change change) {
             return members[elements.of(change.element())];
         }
 
         private boolean invoke(int number) {
             Change change = changes[number];
             if (change != null) {
-                places[number] = columns.answered(number) ? member(change).open(change) : 0;
-                return places[number] >= 0
+                slots[number] = columns.answered(number) ? member(change).open(change) : 0;
+                return slots[number] >= 0
                         && (columns.answered(number) || member(change).lose(change));
             }
             if (sights[number] != null) {
-                int place = 0;
-                while (place < READS_MAX && reads[place] != null) {
-                    place++;
+                int slot = 0;
+                while (slot < READS_MAX && reads[slot] != null) {
+                    slot++;
                 }
-                if (place == READS_MAX) {
+                if (slot == READS_MAX) {
                     return false;
                 }
-                reads[place] = sights[number];
-                places[number] = place;
+                reads[slot] = sights[number];
+                slots[number] = slot;
             }
             return true;
         }
 
-        /** False if the budget is spent. */
+        /** Returns false if the budget runs out. */
         private boolean complete(int number) {
             Change change = changes[number];
             if (change == null && sights[number] == null) {
@@ -162,29 +162,29 @@ final class SetReads implements FastPath {
             Set<Possibility> tried = new LinkedHashSet<>();
             for (Possibility possibility : now) {
                 if (change == null) {
-                    read(possibility, places[number], next, tried);
+                    read(possibility, slots[number], next, tried);
                 } else {
-                    change(possibility, elements.of(change.element()), change, places[number], true, next, tried);
+                    change(possibility, elements.of(change.element()), change, slots[number], true, next, tried);
                 }
                 if (steps > budget) {
                     return false;
                 }
             }
             if (change == null) {
-                reads[places[number]] = null;
+                reads[slots[number]] = null;
             } else {
-                member(change).close(places[number]);
+                member(change).close(slots[number]);
             }
             now = next;
             return true;
         }
 
-        /** The operation at {@code place} changes the element, after no read or some. */
+        /** Linearizes the change in a slot, after any number of reads. */
         private void change(
                 Possibility from,
                 int element,
                 Change change,
-                int place,
+                int slot,
                 boolean mayBeNext,
                 Set<Possibility> next,
                 Set<Possibility> tried) {
@@ -192,7 +192,7 @@ final class SetReads implements FastPath {
                 return;
             }
             if (mayBeNext) {
-                long[] states = members[element].complete(from.members[element], place);
+                long[] states = members[element].complete(from.members[element], slot);
                 if (states.length > 0) {
                     long[][] changed = from.members.clone();
                     changed[element] = states;
@@ -203,17 +203,17 @@ final class SetReads implements FastPath {
                 Possibility seen = see(from, read);
                 if (seen != null && tried.add(seen)) {
                     boolean sees = reads[read] != null && reads[read].get(element);
-                    change(seen, element, change, place, sees != change.adds(), next, tried);
+                    change(seen, element, change, slot, sees != change.adds(), next, tried);
                 }
             }
         }
 
-        /** The read at {@code place} happens, unless it has, after no other or some. */
-        private void read(Possibility from, int place, Set<Possibility> next, Set<Possibility> tried) {
+        /** Linearizes the read in a slot after any number of other reads, unless it is already linearized. */
+        private void read(Possibility from, int slot, Set<Possibility> next, Set<Possibility> tried) {
             if (steps++ > budget) {
                 return;
             }
-            long bit = 1L << place;
+            long bit = 1L << slot;
             if ((from.happened & bit) != 0) {
                 next.add(new Possibility(from.members, from.happened & ~bit));
                 return;
@@ -221,12 +221,15 @@ final class SetReads implements FastPath {
             for (int read = 0; read < READS_MAX; read++) {
                 Possibility seen = see(from, read);
                 if (seen != null && tried.add(seen)) {
-                    read(seen, place, next, tried);
+                    read(seen, slot, next, tried);
                 }
             }
         }
 
-        /** After the open read at that place, and all that see the same; null if it cannot happen now, or has. */
+        /**
+         * Linearizes the open read in a slot and all reads with the same result. Returns null if it is impossible or
+         * already linearized.
+         */
         private @Nullable Possibility see(Possibility from, int read) {
             BitSet sight = reads[read];
             if (sight == null || (from.happened & 1L << read) != 0) {

@@ -11,22 +11,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets to which each element is added once, and from which none is removed, seen as a whole.
+ * The fast path for sets in which each element is added once and never removed, and reads return the whole set.
  *
- * <p>What reads saw must then grow: of any two, one is part of the other. So the operations come in layers, one for
- * each size that was seen: what was added to what was seen before, in any order; then the reads of that size. In the last layer
- * is what was added and not seen. Operations of one layer can follow real time; there is an order exactly if no operation completed
- * before one of an earlier layer, or an addition of its own if it is a read, was invoked. When a read completes, that is:
+ * <p>The results of any two reads must then be nested. The operations therefore form layers, one for each observed
+ * size: first the newly seen additions in any order, and then the reads of that size. The last layer holds the
+ * additions that no read saw. Operations within a layer can follow real time. A valid order exists if and only if no
+ * operation completed before the invocation of one in an earlier layer, and no read before an addition of its own
+ * layer. When a read completes, this requires that:
  *
- * <ol>
- *   <li>everything it saw was invoked to be added by then,
- *   <li>it saw all that was added before it was invoked, and all that was added before the addition of anything it saw was:
- *       what it did not see is in a later layer, and
- *   <li>it saw no less than any read that completed before it was invoked.
- * </ol>
+ * <ul>
+ *   <li>The addition of every element that it saw has been invoked.
+ *   <li>It saw every addition that completed before its own invocation, or before the invocation of an addition that it
+ *       saw, because unseen elements are in later layers.
+ *   <li>It saw at least as much as every read that completed before its invocation.
+ * </ul>
  *
- * <p>An addition that completes breaks nothing: nothing has been invoked after that. What is open or unknown and was not seen
- * can be left out.
+ * <p>The completion of an addition cannot cause a violation, because nothing has been invoked after it yet. An open or
+ * indeterminate addition that no read saw can be omitted.
  */
 final class SetZones implements FastPath {
     @Override
@@ -43,27 +44,27 @@ final class SetZones implements FastPath {
     }
 
     private static final class Columns {
-        final Placed placed;
+        final PlacedOperations placed;
         final ValueNumbers values = new ValueNumbers();
 
-        /** How many elements were there at first; theirs are the first numbers. */
+        /** The number of initial elements, which have the lowest numbers. */
         final int first;
 
-        /** A number that no element has. */
+        /** A number that belongs to no element. */
         final int none;
 
-        /** By operation: the elements it saw, each once; or null. */
+        /** The distinct elements that each operation read, or null. */
         final int[] @Nullable [] seen;
 
         Columns(Collection<?> elements, int size) {
             elements.forEach(values::of);
             first = values.size();
             none = values.of(new Object());
-            placed = new Placed(size);
+            placed = new PlacedOperations(size);
             seen = new int[size][];
         }
 
-        /** False if these are not operations of this kind. */
+        /** Returns false if this fast path does not apply to the operations. */
         boolean addAll(SetModel<?> set, List<Operation> operations) {
             int number = 0;
             for (Operation operation : operations) {
@@ -99,27 +100,30 @@ final class SetZones implements FastPath {
         }
     }
 
-    /** Goes through the completions and stops at the first that leaves no order. */
+    /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private static final int NEVER = Integer.MAX_VALUE;
 
         private final Columns columns;
-        private final Placed placed;
+        private final PlacedOperations placed;
         private final Completions completions;
 
-        /** By element: which completion says that it was added; -1 if it was there at first. */
+        /** For each element, the completion of its addition, or -1 for an initial element. */
         private final int[] added;
 
-        /** By element: the size of the smallest read that saw it. So a read of size s saw those for which this is at most s. */
+        /**
+         * For each element, the size of the smallest read that saw it. A read of size s saw the elements for which this
+         * is at most s.
+         */
         private final int[] layer;
 
-        /** The sizes that were seen. */
+        /** The sizes of the reads so far. */
         private final TreeSet<Integer> sizes = new TreeSet<>();
 
-        /** How many elements the first so many completions added, with those that were there at first. */
+        /** For each k, the number of elements that are initial or were added by the first k completions. */
         private final int[] addedBy;
 
-        /** The greatest size that a read among the first so many completions saw. */
+        /** For each k, the size of the largest read among the first k completions. */
         private final int[] seenBy;
 
         Sweep(Columns columns, Completions completions) {
@@ -147,7 +151,7 @@ final class SetZones implements FastPath {
                         return placed.notLinearizable(number);
                     }
                     seenBy[k + 1] = Math.max(seenBy[k], read.length);
-                } else if (placed.value(number) != Placed.NOWHERE) {
+                } else if (placed.value(number) != PlacedOperations.NOWHERE) {
                     added[placed.value(number)] = k;
                     addedBy[k + 1]++;
                 }
@@ -155,14 +159,14 @@ final class SetZones implements FastPath {
             return placed.linearizable(operations, limits, this::row);
         }
 
-        /** Whether a read that completes as the {@code k}-th saw what was there and nothing else, as far as real time tells. */
+        /** Returns whether the result of a read at completion {@code k} is consistent with real time. */
         private boolean isComplete(int[] read, int number, int k) {
             int since = completions.before(number);
             boolean fresh = read.length >= seenBy[since];
             for (int element : read) {
                 if (element >= columns.first) {
                     int writer = placed.writer(element);
-                    if (writer == Placed.NOBODY || completions.before(writer) > k) {
+                    if (writer == PlacedOperations.NONE || completions.before(writer) > k) {
                         return false;
                     }
                     since = Math.max(since, completions.before(writer));
@@ -177,7 +181,7 @@ final class SetZones implements FastPath {
             return fresh && earlier == addedBy[since];
         }
 
-        /** Whether one of {@code read} and each earlier read is part of the other; if so, notes what it saw. */
+        /** Records a read, and returns whether it is a subset or superset of every earlier read. */
         private boolean isNested(int[] read) {
             Integer above = sizes.ceiling(read.length);
             Integer below = sizes.floor(read.length);
@@ -195,7 +199,7 @@ final class SetZones implements FastPath {
             return below == null || ofBelow == below;
         }
 
-        /** By element, the layer of what added it; reads are given an element of their layer, or one that there is not. */
+        /** Returns the layer of each element. Each read is assigned an element of its layer, or the dummy element. */
         private int[] row() {
             int[] row = new int[columns.values.size()];
             int[] ofLayer = new int[columns.values.size() + 1];

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The ways to add exactly so much, one after another. */
+/** Enumerates the sets of additions that make up a given difference. */
 final class SumStep {
     private static final int NEVER = Integer.MAX_VALUE;
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
-    /** So many bits may say which sums can be made of what. */
+    /** The maximum number of bits in the table of reachable sums. */
     private static final long BITS_MAX = 1L << 28;
 
     private final CounterSums.Terms terms;
@@ -21,24 +21,27 @@ final class SumStep {
     private final int lastRead;
     private final int firstOpen;
 
-    /** By what they add, how many lost operations there are. */
+    /** The number of indeterminate additions of each amount. */
     private final Map<Long, Integer> lost = new HashMap<>();
 
-    /** What may be added: what must be first, then what ends first. */
+    /** The candidate additions in order of completion, so that the mandatory ones come first. */
     private int[] open;
 
-    /** How many of them must. */
+    /** The number of mandatory additions. */
     private int due;
 
-    /** By place in {@link #open}: the place before it of one that differs in nothing but a later end, or {@code NOBODY}. */
+    /**
+     * For each index in {@link #open}, the previous interchangeable addition, which must be taken first, or
+     * {@code NONE}.
+     */
     private int[] twin = new int[0];
 
-    /** By place: which sums those from there on can make. */
+    /** For each index, the sums that the additions from that index on can make. */
     private BitSet[] reachable = new BitSet[0];
 
     private boolean[] taken = new boolean[0];
 
-    /** Places that are taken, in order. */
+    /** The indices that are taken, in order. */
     private int[] path = new int[0];
 
     private int depth;
@@ -50,12 +53,14 @@ final class SumStep {
     private int end;
 
     /**
-     * @param horizon what ends later may be left out
-     * @param candidates what may be added
-     * @param difference how much has to be
-     * @param begin the time before which nothing more can happen
-     * @param lastRead the time up to which the sum has to stay then
-     * @param reachedBy the time by which it has to be there
+     * Prepares the enumeration.
+     *
+     * @param horizon additions that complete after this event are optional
+     * @param candidates the available additions
+     * @param difference the required total
+     * @param begin the earliest time at which an addition can take effect
+     * @param lastRead the time until which the new sum must last
+     * @param reachedBy the time by which the new sum must be reached
      */
     SumStep(
             CounterSums.Terms terms,
@@ -95,7 +100,7 @@ final class SumStep {
         return chosen;
     }
 
-    /** The time before which nothing more can happen after this. */
+    /** Returns the earliest time at which the next step can begin. */
     int end() {
         return end;
     }
@@ -104,7 +109,7 @@ final class SumStep {
         return forgotten;
     }
 
-    /** Keeps only what was chosen. */
+    /** Frees everything except the current choice. */
     void forget() {
         forgotten = true;
         open = new int[0];
@@ -118,7 +123,7 @@ final class SumStep {
         return terms.completed[number] > horizon ? NEVER : terms.completed[number];
     }
 
-    /** False for one more of the lost ones that add the same than can be taken. */
+    /** Returns false for an indeterminate addition if there are already as many of that amount as could be used. */
     private boolean mayBeOfUse(int number) {
         if (completed(number) < NEVER || terms.invoked[number] > lastRead) {
             return true;
@@ -152,10 +157,10 @@ final class SumStep {
                 return other;
             }
         }
-        return NOBODY;
+        return NONE;
     }
 
-    /** Finds the next way; false if there is none. */
+    /** Finds the next set of additions. Returns false if there is none. */
     boolean choose() {
         if (impossible) {
             return false;
@@ -170,7 +175,7 @@ final class SumStep {
         }
         while (true) {
             while (rest > 0 && place < open.length && reachable[place].get((int) rest)) {
-                boolean before = twin[place] == NOBODY || taken[twin[place]];
+                boolean before = twin[place] == NONE || taken[twin[place]];
                 long left = rest - terms.adds[open[place]];
                 if (before && left >= 0 && reachable[place + 1].get((int) left)) {
                     taken[place] = true;
@@ -193,7 +198,7 @@ final class SumStep {
         }
     }
 
-    /** Leaves out what was taken last, and returns its place. */
+    /** Removes the most recently taken addition, and returns its index. */
     private int drop() {
         int place = path[--depth];
         taken[place] = false;
@@ -210,7 +215,7 @@ final class SumStep {
         }
     }
 
-    /** Whether all that is left out can still happen. */
+    /** Returns whether every addition that was not taken can still take effect later. */
     boolean leavesNothingDue() {
         for (int place = due; place < open.length && completed(open[place]) < end; place++) {
             if (!taken[place]) {

@@ -9,51 +9,53 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds which additions lead from each sum that was seen to the next. Reads of one sum stand together; what is added between two
- * such places was invoked before the later one has to be reached, and what has to be over by then is not left out. Of additions that
- * differ in nothing else the one that ends first is taken first, and lost ones last, as these need not happen at all. Goes back where
- * nothing fits.
+ * A backtracking search for the additions that lead from each observed sum to the next. Reads of the same sum are
+ * grouped. An addition between two groups must be invoked before the later sum is due, and one that has completed by
+ * then must be included. Among interchangeable additions, the one that completes first is taken first. Indeterminate
+ * ones come last, because they are optional.
  */
 final class SumSteps {
     enum Found {
         ORDER,
         NONE,
-        /** The budget is spent. */
+        /** The budget ran out. */
         UNSURE
     }
 
     private static final int NEVER = Integer.MAX_VALUE;
 
-    /** How many steps it can go back over. */
+    /** The maximum backtracking depth. */
     private static final int DEPTH = 4_096;
 
-    /** Reads that saw the same sum. */
+    /** The reads that returned the same sum. */
     private static final class Sight {
         final List<Integer> reads = new ArrayList<>();
         int lastInvoked = -1;
 
-        /** By when it has to be reached, for this sum and those after it. */
+        /** The event by which this sum must be reached, considering all larger sums too. */
         int due = NEVER;
     }
 
     private final CounterSums.Terms terms;
     private final long budget;
 
-    /** Operations that add something, in order of invocation. */
+    /** The additions, in order of invocation. */
     private final int[] adding;
 
     private long taken;
 
-    /** What a step was found to lead to nothing from: the sum, and what is used beforehand. */
+    /**
+     * The signatures of search states that were already entered. A signature covers the sum and the unused additions.
+     */
     private final Set<Long> failed = new HashSet<>();
 
-    // ---- the question, see {@link #find}
+    // ---- the current query, set by find()
 
     private int horizon;
     private final List<Sight> sights = new ArrayList<>();
     private final List<Long> sums = new ArrayList<>();
 
-    /** By operation: whether it has been added. */
+    /** Whether each addition has been used. */
     private final boolean[] used;
 
     private final List<SumStep> steps = new ArrayList<>();
@@ -76,7 +78,7 @@ final class SumSteps {
         return taken;
     }
 
-    /** Whether all that completed by the event {@code last} has an order. */
+    /** Returns whether the operations that completed by event {@code last} have an order. */
     Found find(int last) {
         horizon = last;
         failed.clear();
@@ -89,7 +91,7 @@ final class SumSteps {
         while (steps.size() < sights.size()) {
             List<Integer> open = open();
             SumStep step = next(open);
-            boolean known = !failed.add(signature(step, open)); // it is either left for good, or never entered again
+            boolean known = !failed.add(signature(step, open)); // a state that is entered twice has failed before
             boolean done = !known && !endsTooEarly(step) && advance(step);
             while (!done) {
                 if (steps.isEmpty()) {
@@ -112,7 +114,7 @@ final class SumSteps {
         return Found.ORDER;
     }
 
-    /** Goes on with the next choice that {@code step} has; false if there is none. */
+    /** Applies the next choice of {@code step}. Returns false if there is none. */
     private boolean advance(SumStep step) {
         while (taken < budget && step.choose()) {
             taken++;
@@ -150,7 +152,7 @@ final class SumSteps {
         }
     }
 
-    /** What may be added in the next step, in order of invocation. */
+    /** Returns the additions available to the next step, in order of invocation. */
     private List<Integer> open() {
         List<Integer> open = new ArrayList<>();
         int due = sights.get(steps.size()).due;
@@ -162,7 +164,7 @@ final class SumSteps {
         return open;
     }
 
-    /** Whether something began after the next sum had to be reached, and was over while it had to stay. */
+    /** Returns whether an addition was invoked after the next sum was due, but completed while that sum had to last. */
     private boolean endsTooEarly(SumStep step) {
         Sight sight = sights.get(steps.size());
         int last = Math.max(step.begin(), sight.lastInvoked);
@@ -175,7 +177,7 @@ final class SumSteps {
         return false;
     }
 
-    /** The place in {@link #adding} before which all are used. */
+    /** Returns the index of the first unused addition in {@link #adding}. */
     private int firstOpen() {
         int first = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).firstOpen();
         while (first < adding.length && used[adding[first]]) {
@@ -192,7 +194,10 @@ final class SumSteps {
         return new SumStep(terms, horizon, open, difference, begin, sight.lastInvoked, sight.due, firstOpen());
     }
 
-    /** Two steps with the same one have the same before them: a number of 64 bits for what is not used. */
+    /**
+     * Returns a 64-bit hash of the step and the unused additions. Steps with equal signatures face the same remaining
+     * problem.
+     */
     private long signature(SumStep step, List<Integer> open) {
         long signature = steps.size() * 0x9E3779B97F4A7C15L + step.begin();
         for (int number : open) {
@@ -203,9 +208,9 @@ final class SumSteps {
         return signature;
     }
 
-    // ---- an order
+    // ---- building an order
 
-    /** The operations in the order that was found last, which is one of all. */
+    /** Returns the most recently found order, which must cover all completions. */
     List<Operation> order(List<Operation> operations) {
         List<long[]> places = new ArrayList<>();
         int end = -1;
@@ -229,7 +234,10 @@ final class SumSteps {
         return places.stream().map(place -> operations.get((int) place[1])).toList();
     }
 
-    /** Puts an operation after all that are there already and do not begin after {@code earliest} or it. */
+    /**
+     * Schedules an operation at its invocation or at {@code earliest}, whichever is later. Ties keep their insertion
+     * order.
+     */
     private void place(List<long[]> places, int number, int earliest) {
         places.add(new long[] {Math.max(earliest, terms.invoked[number]), number});
     }

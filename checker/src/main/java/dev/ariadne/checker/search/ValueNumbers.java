@@ -6,45 +6,48 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers for values, counting from 0 in order of first use; equal values have the same number.
+ * Numbers distinct values from 0, in order of first use.
  *
- * <p>An open hash table whose probe starts where the hash code says, so that values that count upwards stay neighbours in memory, and
- * whose next steps bring in the hash's other bits, so that no stride of values collides for long. Where too many values
- * have the same hash, which only malice does, the JDK's table takes over: its buckets are trees.
+ * <p>This is an open-addressing hash table. The first probe uses the low bits of the hash, so that consecutive values
+ * are adjacent in memory. Later probes mix in the other bits, so that no stride collides for long. If many values have
+ * the same hash, which takes malicious input, it switches to the JDK's map, whose buckets are trees.
  */
 final class ValueNumbers {
     private static final Object NIL = new Object();
 
-    /** So many other values may have a value's hash. */
-    private static final int NAMESAKES = 32;
+    /** The number of equal hashes that triggers the switch. */
+    private static final int COLLISIONS_MAX = 32;
 
-    /** By slot: a number and one, or 0. Invariant: a power of two of slots, at most half of them taken. */
+    /**
+     * Each slot holds a number plus one, or 0. Invariant: the length is a power of two, and at most half of the slots
+     * are used.
+     */
     private int[] slots = new int[64];
 
     private Object[] values = new Object[32];
     private int[] hashes = new int[32];
     private int size;
 
-    /** All values and their numbers, once there were too many namesakes. */
+    /** The fallback map, or null until there are too many collisions. */
     private @Nullable Map<Object, Integer> trees;
 
     int size() {
         return size;
     }
 
-    /** What has that number; instead of nil something that has the same number. */
+    /** Returns the value with a number. For nil, it returns a placeholder that {@link #of} maps to the same number. */
     Object value(int number) {
         return values[number];
     }
 
-    /** The number of {@code value}, a new one if it has none. */
+    /** Returns a value's number, assigning a new one if necessary. */
     int of(@Nullable Object value) {
         Object key = value == null ? NIL : value;
         int hash = hash(key);
         if (trees != null) {
             return inTrees(trees, key, hash);
         }
-        int namesakes = 0;
+        int collisions = 0;
         int slot = hash & slots.length - 1;
         int perturb = hash;
         while (true) {
@@ -56,8 +59,8 @@ final class ValueNumbers {
                 if (values[number] == key || values[number].equals(key)) {
                     return number;
                 }
-                if (++namesakes > NAMESAKES) {
-                    trees = plantTrees();
+                if (++collisions > COLLISIONS_MAX) {
+                    trees = buildFallbackMap();
                     return inTrees(trees, key, hash);
                 }
             }
@@ -66,7 +69,7 @@ final class ValueNumbers {
         }
     }
 
-    /** The same as by the method of the object, but that where most values are integers it need not be looked up. */
+    /** Returns the value's hash code, avoiding a virtual call for the common case of a {@code Long}. */
     private static int hash(Object key) {
         if (key instanceof Long number) {
             return Long.hashCode(number);
@@ -79,7 +82,7 @@ final class ValueNumbers {
         return number == null ? append(key, hash) : number;
     }
 
-    private Map<Object, Integer> plantTrees() {
+    private Map<Object, Integer> buildFallbackMap() {
         Map<Object, Integer> planted = new LinkedHashMap<>();
         for (int number = 0; number < size; number++) {
             planted.put(values[number], number);

@@ -5,21 +5,21 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict on a history: linearizable only if every object of it is.
+ * The verdict on a history, which is linearizable only if all of its objects are.
  *
- * @param objects one for each object, in order of first use
+ * @param objects the verdict on each object, in order of first use
  */
 public record Verdict(List<OfObject> objects) {
     private static final OfObject NONE = new OfObject(null, ObjectVerdict.linearizable(0, 0));
 
-    /** The verdict on one object; the key is null if it has no name. */
+    /** The verdict on one object. The key is null if the operations have none. */
     public record OfObject(@Nullable Object key, ObjectVerdict verdict) {}
 
     public Verdict {
         objects = List.copyOf(objects);
     }
 
-    /** The weightiest answer of all objects. */
+    /** Returns the most severe answer of any object. */
     public Answer answer() {
         return worst().verdict().answer();
     }
@@ -28,34 +28,37 @@ public record Verdict(List<OfObject> objects) {
         return answer() == Answer.LINEARIZABLE;
     }
 
-    /** The object that is not linearizable, or not known to be; null if it has no name or all are linearizable. */
+    /**
+     * Returns the key of the object with the most severe answer, or null if it has no key or the history is
+     * linearizable.
+     */
     public @Nullable Object key() {
         return isLinearizable() ? null : worst().key();
     }
 
-    /** {@link ObjectVerdict#event} of that object. */
+    /** Returns the {@link ObjectVerdict#event} of the object with the most severe answer. */
     public OptionalInt event() {
         return worst().verdict().event();
     }
 
-    /** {@link ObjectVerdict#reason} of that object. */
+    /** Returns the {@link ObjectVerdict#reason} of the object with the most severe answer. */
     public String reason() {
         return worst().verdict().reason();
     }
 
-    /** Steps of the model taken on all objects. */
+    /** Returns the total number of model steps. */
     public long steps() {
         return objects.stream().mapToLong(object -> object.verdict().steps()).sum();
     }
 
-    /** How many operations took part: those that did not fail. */
+    /** Returns the number of operations checked, which excludes failed ones. */
     public int operations() {
         return objects.stream()
                 .mapToInt(object -> object.verdict().operations())
                 .sum();
     }
 
-    /** The object with the weightiest answer, and of several the one where it shows first. */
+    /** Returns the object with the most severe answer. The earliest event breaks ties. */
     private OfObject worst() {
         OfObject worst = NONE;
         for (OfObject object : objects) {

@@ -2,19 +2,19 @@ package dev.ariadne.checker.search;
 
 import java.util.Arrays;
 
-/** A set of configurations by the time they were reached, the state, and the open operations that are linearized. */
+/** A set of configurations, each identified by its time, its state and its linearized open operations. */
 final class VisitedConfigurations {
-    /** There is room for so many at first. */
+    /** The initial capacity. */
     private static final int FEW = 8;
 
     private int words;
 
-    /** Time and state of each in one word, then those of its operations, one after another. */
+    /** For each configuration, one word with the time and state, followed by the mask of operations. */
     private long[] rows;
 
     private int size;
 
-    /** Row + 1, by open addressing. Invariant: at least half are 0. */
+    /** An open-addressing table of row + 1. Invariant: at least half of the entries are 0. */
     private int[] index = new int[2 * FEW];
 
     VisitedConfigurations(int words) {
@@ -22,12 +22,12 @@ final class VisitedConfigurations {
         this.rows = new long[FEW * (words + 1)];
     }
 
-    /** Adds a configuration; false if it is there already. */
+    /** Adds a configuration. Returns false if it was already present. */
     boolean add(int time, int state, long[] linearized) {
         return add(time, state, linearized, 0);
     }
 
-    /** The same with operations that begin at {@code from} in {@code linearized}. */
+    /** Adds a configuration whose mask starts at index {@code from} of {@code linearized}. */
     boolean add(int time, int state, long[] linearized, int from) {
         long head = ((long) time << 32) | state;
         int place = place(head, linearized, from);
@@ -47,12 +47,12 @@ final class VisitedConfigurations {
         return true;
     }
 
-    /** Whether a configuration with operations that begin at {@code from} in {@code linearized} is there. */
+    /** Returns whether a configuration is present. Its mask starts at index {@code from} of {@code linearized}. */
     boolean contains(int time, int state, long[] linearized, int from) {
         return size > 0 && index[place(((long) time << 32) | state, linearized, from)] != 0;
     }
 
-    /** Empties it, for so many words of operations. */
+    /** Removes all configurations and sets the number of words in a mask. */
     void reset(int ofWords) {
         if (words != ofWords) {
             words = ofWords;
@@ -74,7 +74,7 @@ final class VisitedConfigurations {
         }
     }
 
-    /** Where the configuration is or would be. */
+    /** Returns the position in the index that holds this configuration, or at which it would be inserted. */
     private int place(long head, long[] from, int offset) {
         long hash = head * 0x9E3779B97F4A7C15L;
         for (int word = 0; word < words; word++) {

@@ -9,12 +9,12 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * Depth-first search for an order, one operation after another, that never visits a configuration twice: if the same operations
- * are linearized and the state is the same, what follows is the same (Lowe 2016, §3). One order is enough, so that it suits
- * objects with so many states that a {@link FrontierEngine} would drown in them.
+ * A depth-first search for an order that never visits a configuration twice, because the same linearized operations and
+ * state allow the same continuations (Lowe 2016, §3). It follows one order at a time, so it suits objects with too many
+ * states for a {@link FrontierEngine}.
  *
- * <p>The next operation is one that was invoked before the first completion still unexplained (Wing and Gong 1993). Operations
- * that answered come first, the most urgent before the others; those of unknown outcome come last, since none has to happen.
+ * <p>The next operation must have been invoked before the first unexplained completion (Wing and Gong 1993). Successful
+ * operations are tried first, in order of completion. Indeterminate ones are tried last, because they are optional.
  */
 public final class WingGongLowe implements Engine {
     @Override
@@ -28,45 +28,45 @@ public final class WingGongLowe implements Engine {
         return model instanceof CellModel;
     }
 
-    /** The verdict on {@code problem}, which is about {@code columns}. */
+    /** Checks a problem that was built from {@code columns}. */
     static ObjectVerdict search(Problem problem, Columns columns, Limits limits) {
         return new Search(problem, columns, limits).run();
     }
 
     private static final class Search {
-        private static final int NOBODY = -1;
+        private static final int NONE = -1;
 
         private final Problem problem;
         private final Columns columns;
         private final Limits limits;
 
-        /** By operation: a bit that it has to itself while it is open. */
-        private final int[] placeOf;
+        /** The slot of each operation, which is unique while the operation is open. */
+        private final int[] slotOf;
 
-        /** By place: the operation that is open at {@link #time}; {@link #NOBODY} if there is none. */
+        /** The operation in each slot at {@link #time}, or {@link #NONE}. */
         private final int[] operationAt;
 
-        /** The open operations that are linearized, as bits by place. */
+        /** The slots of the open operations that are linearized. */
         private final long[] linearized;
 
         private final VisitedConfigurations visited;
 
-        /** The time of the first completion that is not linearized. Invariant: all before it are. */
+        /** The time of the first completion that is not linearized. */
         private int time;
 
         private int state;
 
-        /** The completion time or, if the outcome is unknown, beyond all times the place, of the last candidate tried here. */
+        /** The {@link #urgency} of the last candidate tried in this configuration. */
         private long cursor = -1;
 
-        // ---- the path here, by depth
+        // ---- the current path, indexed by depth
 
         private int[] chosen = new int[64];
         private int[] timeBefore = new int[64];
         private int[] stateBefore = new int[64];
         private int depth;
 
-        /** The latest {@link #time} of any order. Invariant: some order explains all completions before it. */
+        /** The greatest {@link #time} reached. Invariant: some order explains all completions before it. */
         private int deepest;
 
         private long steps;
@@ -76,27 +76,27 @@ public final class WingGongLowe implements Engine {
             this.columns = columns;
             this.limits = limits;
             state = problem.initial;
-            placeOf = new int[columns.size];
-            int places = assignPlaces();
-            operationAt = new int[places];
-            Arrays.fill(operationAt, NOBODY);
-            linearized = new long[(places + Long.SIZE - 1) / Long.SIZE];
+            slotOf = new int[columns.size];
+            int slots = assignSlots();
+            operationAt = new int[slots];
+            Arrays.fill(operationAt, NONE);
+            linearized = new long[(slots + Long.SIZE - 1) / Long.SIZE];
             visited = new VisitedConfigurations(linearized.length);
         }
 
-        /** Gives every operation a place that is free. Returns how many places that takes. */
-        private int assignPlaces() {
+        /** Assigns a slot to every operation, and returns the number of slots needed. */
+        private int assignSlots() {
             int[] free = new int[columns.size];
             int released = 0;
-            int places = 0;
+            int slots = 0;
             for (int event : columns.events) {
                 if (event < 0) {
-                    free[released++] = placeOf[~event];
+                    free[released++] = slotOf[~event];
                 } else if (!problem.dropped[event]) {
-                    placeOf[event] = released > 0 ? free[--released] : places++;
+                    slotOf[event] = released > 0 ? free[--released] : slots++;
                 }
             }
-            return places;
+            return slots;
         }
 
         ObjectVerdict run() {
@@ -104,7 +104,7 @@ public final class WingGongLowe implements Engine {
             while (time < columns.events.length) {
                 deepest = Math.max(deepest, time);
                 int candidate = nextCandidate();
-                if (candidate == NOBODY) {
+                if (candidate == NONE) {
                     if (!retreat()) {
                         return ObjectVerdict.notLinearizable(columns.size, steps, columns.recorded(deepest));
                     }
@@ -119,7 +119,7 @@ public final class WingGongLowe implements Engine {
             return ObjectVerdict.linearizable(columns.size, steps, limits.order() ? order() : List.of());
         }
 
-        /** The operations on the current path, from its beginning. */
+        /** Returns the operations on the current path, in order. */
         private List<Operation> order() {
             List<Operation> order = new ArrayList<>(depth);
             for (int at = 0; at < depth; at++) {
@@ -130,13 +130,13 @@ public final class WingGongLowe implements Engine {
 
         // ---- candidates
 
-        /** The next operation to try in this configuration, or {@link #NOBODY}. */
+        /** Returns the next operation to try in this configuration, or {@link #NONE}. */
         private int nextCandidate() {
             long best = Long.MAX_VALUE;
-            int candidate = NOBODY;
-            for (int place = 0; place < operationAt.length; place++) {
-                int operation = operationAt[place];
-                if (operation != NOBODY && !isLinearized(place)) {
+            int candidate = NONE;
+            for (int slot = 0; slot < operationAt.length; slot++) {
+                int operation = operationAt[slot];
+                if (operation != NONE && !isLinearized(slot)) {
                     long urgency = urgency(operation);
                     if (urgency > cursor && urgency < best) {
                         best = urgency;
@@ -148,20 +148,23 @@ public final class WingGongLowe implements Engine {
             return candidate;
         }
 
-        /** What comes first is tried first. */
+        /** Returns an operation's priority. Lower values are tried first. */
         private long urgency(int operation) {
             int completed = columns.completed[operation];
             return completed == Columns.NEVER ? (long) Columns.NEVER + operation : completed;
         }
 
-        /** Whether an equal operation of unknown outcome that is older is still there: {@link Reduction#EQUALS_IN_TURN}. */
+        /**
+         * Returns whether an older, equivalent indeterminate operation is still unused; see
+         * {@link Reduction#EQUALS_IN_TURN}.
+         */
         private boolean isPremature(int candidate) {
-            for (int place = 0; place < operationAt.length; place++) {
-                int other = operationAt[place];
-                if (other != NOBODY
+            for (int slot = 0; slot < operationAt.length; slot++) {
+                int other = operationAt[slot];
+                if (other != NONE
                         && other < candidate
                         && !columns.answered(other)
-                        && !isLinearized(place)
+                        && !isLinearized(slot)
                         && problem.same(other, candidate)) {
                     return true;
                 }
@@ -169,23 +172,23 @@ public final class WingGongLowe implements Engine {
             return false;
         }
 
-        private boolean isLinearized(int place) {
-            return (linearized[place >> 6] & 1L << place) != 0;
+        private boolean isLinearized(int slot) {
+            return (linearized[slot >> 6] & 1L << slot) != 0;
         }
 
-        // ---- to and fro
+        // ---- advancing and backtracking
 
-        /** Linearizes {@code candidate} if the model allows it and the search has not been there. */
+        /** Linearizes {@code candidate} if the model allows it and the resulting configuration is new. */
         private void advance(int candidate) {
             int next = problem.step(state, candidate);
             if (next == Problem.ILLEGAL) {
                 return;
             }
             if (!columns.answered(candidate) && (next == state || isPremature(candidate))) {
-                return; // it need not happen, and later it may do more
+                return; // the operation is optional, and may be more useful later
             }
             push(candidate);
-            linearized[placeOf[candidate] >> 6] |= 1L << placeOf[candidate];
+            linearized[slotOf[candidate] >> 6] |= 1L << slotOf[candidate];
             state = next;
             explain();
             cursor = -1;
@@ -206,45 +209,45 @@ public final class WingGongLowe implements Engine {
             depth++;
         }
 
-        /** Goes to the first completion that is not linearized. */
+        /** Advances to the first completion that is not linearized. */
         private void explain() {
             for (; time < columns.events.length; time++) {
                 int event = columns.events[time];
                 if (event >= 0) {
                     if (!problem.dropped[event]) {
-                        operationAt[placeOf[event]] = event;
+                        operationAt[slotOf[event]] = event;
                     }
-                } else if (isLinearized(placeOf[~event])) {
-                    linearized[placeOf[~event] >> 6] ^= 1L << placeOf[~event];
-                    operationAt[placeOf[~event]] = NOBODY;
+                } else if (isLinearized(slotOf[~event])) {
+                    linearized[slotOf[~event] >> 6] ^= 1L << slotOf[~event];
+                    operationAt[slotOf[~event]] = NONE;
                 } else {
                     return;
                 }
             }
         }
 
-        /** Undoes the last choice; the search goes on with the candidate after it. */
+        /** Undoes the last choice, so that the search continues with the next candidate. */
         private void pop() {
             depth--;
             while (time > timeBefore[depth]) {
                 int event = columns.events[--time];
-                int place = placeOf[event >= 0 ? event : ~event];
+                int slot = slotOf[event >= 0 ? event : ~event];
                 if (event < 0) {
-                    operationAt[place] = ~event;
-                    linearized[place >> 6] |= 1L << place;
+                    operationAt[slot] = ~event;
+                    linearized[slot >> 6] |= 1L << slot;
                 } else if (!problem.dropped[event]) {
-                    operationAt[place] = NOBODY;
+                    operationAt[slot] = NONE;
                 }
             }
             int candidate = chosen[depth];
-            linearized[placeOf[candidate] >> 6] ^= 1L << placeOf[candidate];
+            linearized[slotOf[candidate] >> 6] ^= 1L << slotOf[candidate];
             state = stateBefore[depth];
             cursor = urgency(candidate);
         }
 
         /**
-         * Undoes the last choice and, where that was a read, the one before it as well: if there were an order that goes on with
-         * anything else, the read could be moved to its front. False if no choice is left.
+         * Undoes the last choice. If that was a read, also undoes the previous one, because the read could be moved to
+         * the front of any other continuation. Returns false if no choice is left.
          */
         private boolean retreat() {
             boolean onlyChoice = true;

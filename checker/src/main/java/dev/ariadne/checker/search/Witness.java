@@ -5,30 +5,30 @@ import static com.google.common.base.Verify.verify;
 import java.util.Arrays;
 
 /**
- * One order that explains an object's events so far, mended as more happens: all that completed is in it, in real time and with
- * the answers it gave, and some that are open. While there is one, all is well, and most completions fit into it with a change near
- * its end. Where none of the changes tried here will do, it takes a search to tell whether there is another order.
+ * One valid order of an object's events so far, repaired incrementally. It contains all successful operations and some
+ * open ones, and respects real time and the recorded outputs. Most completions fit with a small change near the end. If
+ * none of the repairs here works, a search must decide whether another order exists.
  */
 final class Witness {
     private Problem problem;
 
-    /** The state before the first of the order. */
+    /** The state before the first operation of the order. */
     private int initial;
 
     private int[] order = new int[64];
 
-    /** By place in the order: the state after it. */
+    /** The state after each position in the order. */
     private int[] states = new int[64];
 
     private int size;
 
-    /** How many of the order still hold, where what has just happened does not fit in. */
+    /** After a failed repair, the length of the prefix that is still valid. */
     private int holding;
 
-    /** By operation: whether it is in the order, or happened before it. */
+    /** Whether each operation is in the order or precedes it. */
     private boolean[] placed = new boolean[64];
 
-    /** An order that is tried, and its states, from some place on. */
+    /** A candidate replacement for part of the order. {@link #triedStates} has its states. */
     private int[] tried = new int[64];
 
     private int[] triedStates = new int[64];
@@ -42,7 +42,7 @@ final class Witness {
         return size;
     }
 
-    /** Begins anew in {@code state}, with nothing placed. */
+    /** Restarts with an empty order in {@code state}. */
     void restart(int state) {
         initial = state;
         size = 0;
@@ -53,7 +53,7 @@ final class Witness {
         return operation < placed.length && placed[operation];
     }
 
-    /** Says that {@code operation} is in the order, or will be, or happened before it. */
+    /** Marks an operation as being in the order, about to be added, or preceding it. */
     void place(int operation) {
         if (operation >= placed.length) {
             placed = Arrays.copyOf(placed, 2 * operation);
@@ -61,7 +61,7 @@ final class Witness {
         placed[operation] = true;
     }
 
-    /** Puts {@code operation} last. */
+    /** Appends an operation to the order. */
     void append(int operation) {
         int state = problem.step(before(size), operation);
         verify(state != Problem.ILLEGAL, "no order at %s", size);
@@ -71,7 +71,7 @@ final class Witness {
         place(operation);
     }
 
-    /** {@code operation} completes. Returns false if no order was found. */
+    /** Repairs the order for a successful completion. Returns false if no repair works. */
     boolean complete(int operation) {
         holding = size;
         if (isPlaced(operation)) {
@@ -84,7 +84,7 @@ final class Witness {
         return false;
     }
 
-    /** {@code operation} did not happen. Returns false if no order was found. */
+    /** Repairs the order for a failed operation. Returns false if no repair works. */
     boolean withdraw(int operation) {
         if (!isPlaced(operation)) {
             return true;
@@ -93,7 +93,7 @@ final class Witness {
         return replay(at(operation), 1);
     }
 
-    /** Forgets the beginning of the order, up to the last operation that never ended since its number was released. */
+    /** Discards the prefix of the order that ends with the last operation whose number was released. */
     void forgetReleased() {
         int keep = size;
         while (keep > 0 && problem.completed[order[keep - 1]] != OnlineObject.RELEASED) {
@@ -105,23 +105,23 @@ final class Witness {
         System.arraycopy(states, keep, states, 0, size);
     }
 
-    /** The number is given to another operation. */
+    /** Prepares an operation's number for reuse. */
     void release(int operation) {
         if (operation < placed.length) {
             placed[operation] = false;
         }
     }
 
-    /** Goes over to a problem with other numbers for states and the same for operations. */
+    /** Switches to a problem with different state numbers and the same operation numbers. */
     void renumber(Problem other) {
         initial = other.stateOf(problem, initial);
         problem = other;
         verify(replay(0, 0), "no order with other numbers");
     }
 
-    // ---- for who keeps the beginning
+    // ---- prefixes, for OnlineSearch
 
-    /** How many of the order there are up to the last that had completed before {@code time}. */
+    /** Returns the length of the prefix that ends with the last operation that completed before {@code time}. */
     int sizeBefore(int time) {
         int at = size;
         while (at > 0 && problem.completed[order[at - 1]] >= time) {
@@ -130,17 +130,17 @@ final class Witness {
         return at;
     }
 
-    /** Whether the first so many still hold, after something did not fit in. */
+    /** Returns whether the prefix of length {@code first} is still valid after a failed repair. */
     boolean holds(int first) {
         return first <= holding;
     }
 
-    /** The state before the one at {@code at}. */
+    /** Returns the state before position {@code at}. */
     int before(int at) {
         return at == 0 ? initial : states[at - 1];
     }
 
-    /** By operation: whether it is among the first so many, or happened before them. */
+    /** Returns whether each operation comes before position {@code at}. */
     boolean[] placedBefore(int at) {
         boolean[] before = placed.clone();
         for (int later = at; later < size; later++) {
@@ -149,13 +149,13 @@ final class Witness {
         return before;
     }
 
-    /** Takes all but the first so many out of the order. */
+    /** Truncates the order to length {@code first}. */
     void cut(int first) {
         placed = placedBefore(first);
         size = first;
     }
 
-    // ---- changes
+    // ---- repairs
 
     private int at(int operation) {
         int at = size - 1;
@@ -165,7 +165,9 @@ final class Witness {
         return at;
     }
 
-    /** Whether {@code operation}, not in the order, may come at {@code at} if it may at the place after. */
+    /**
+     * Returns whether real time allows a new operation at position {@code at}, given that it allows the next position.
+     */
     private boolean mayComeAt(int at, int operation) {
         return at == size || problem.completed[order[at]] > problem.invoked[operation];
     }
@@ -184,7 +186,7 @@ final class Witness {
         return false;
     }
 
-    /** Puts another that is open just before {@code operation}. */
+    /** Inserts {@code operation} directly after another open operation that is not in the order yet. */
     private boolean insertAfterAnother(int operation) {
         int required = problem instanceof CellProblem cells ? cells.requires[operation] : CellProblem.NONE;
         for (int other = 0; other < problem.completed.length; other++) {
@@ -217,8 +219,8 @@ final class Witness {
     }
 
     /**
-     * For cells. Puts {@code operation} where it finds what it requires although it was invoked after some that come later there
-     * had completed: those go before it, and what must be before them.
+     * For cells. Inserts {@code operation} where the value that it requires is current. Later operations that completed
+     * before its invocation are moved in front of that position, together with their predecessors.
      */
     private boolean insertByMoving(int operation) {
         if (!(problem instanceof CellProblem cells) || cells.requires[operation] == CellProblem.NONE) {
@@ -240,12 +242,17 @@ final class Witness {
         return false;
     }
 
-    /** Whether a run of operations that belong together begins there: with a write that may come after anything. */
+    /**
+     * Returns whether a position starts a run, which is an unconditional write and the operations that depend on it.
+     */
     private boolean begins(CellProblem cells, int at) {
         return cells.requires[order[at]] == CellProblem.NONE && cells.leaves[order[at]] != CellProblem.NONE;
     }
 
-    /** Puts {@code operation} at {@code at}, and before its run those up to {@code end} that have to be. */
+    /**
+     * Inserts {@code operation} at {@code at}, and moves the runs up to {@code end} that must precede it in front of
+     * its run.
+     */
     private boolean move(CellProblem cells, int at, int end, int operation) {
         int from = at - 1;
         while (from >= 0 && !begins(cells, from)) {
@@ -267,7 +274,7 @@ final class Witness {
         makeRoom(length);
         int later = length;
         int earlier = 0;
-        // from the last run to the first: those that stay behind gather at the end, the others in front, back to front
+        // Scan the runs backwards. Runs that stay collect at the end of tried, and runs that move collect in reverse.
         for (int last = end; last > to; ) {
             int first = last - 1;
             while (!begins(cells, first)) {
@@ -323,7 +330,7 @@ final class Witness {
         return last;
     }
 
-    /** Goes through the order from {@code at} on again, without the first {@code without} there. */
+    /** Replays the order from position {@code at}, dropping the first {@code without} operations there. */
     private boolean replay(int at, int without) {
         holding = at;
         int changed = 0;
@@ -342,7 +349,8 @@ final class Witness {
     }
 
     /**
-     * Replaces the order from {@code from} to {@code to} by the first {@code count} that are tried, if the rest can follow.
+     * Replaces positions {@code from} to {@code to} with the first {@code count} candidates, if the rest of the order
+     * stays valid.
      */
     private boolean goOn(int from, int to, int count) {
         int state = count == 0 ? before(from) : triedStates[count - 1];

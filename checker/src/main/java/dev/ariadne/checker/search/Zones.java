@@ -6,15 +6,14 @@ import dev.ariadne.checker.model.Model;
 import java.util.List;
 
 /**
- * Judges histories whose values tell which operation wrote them, without any search and in about linear time (Gibbons and Korach
- * 1997 for registers): cells, texts, queues and growing sets to which no value is given twice. Other sets, and counters, it judges
- * element by element and read by read. It refuses all others.
+ * An engine that uses only the fast paths. It checks cells, strings, queues and grow-only sets with unique values in
+ * about linear time, without a search (for registers, see Gibbons and Korach 1997). It checks other sets element by
+ * element, and counters read by read. It rejects all other histories.
  */
 public final class Zones implements Engine {
-    private static final String REFUSAL =
-            "zones judges only histories in which each value is written once and never the first"
-                    + " one, of registers, key-value, append-kv and queues, and sets and counters that are soon done;"
-                    + " try another engine";
+    private static final String REFUSAL = "the zones engine supports only registers, key-value, append-kv and queues"
+            + " whose written values are unique and differ from the initial one, and simple set and counter histories;"
+            + " try another engine";
 
     @Override
     public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {

@@ -1,21 +1,23 @@
 /**
- * The search for an order of a history's operations that respects real time and that the model accepts.
+ * The algorithms that search for an order of a history's operations that respects real time and that the model accepts.
  *
- * <p>Two searches over the same columns of numbers. The first is Lowe's just-in-time linearization (2016, §5). Ours differs in
- * what a configuration holds: besides what is linearized it knows what is still owed, so that a write which another one hides need
- * not be linearized at all, and one configuration stands for all orders that differ in what nobody saw; and in looking ahead, for
- * values that are needed and values that are not ({@link dev.ariadne.checker.search.Reduction}). What is left to choose from is so
- * little that it mostly pays to follow one configuration alone, and all at once only around where that one is stuck. To know that
- * there is no way on from there it need not have followed all from the beginning: it is enough that there is none from any that the
- * object can be in shortly before, blurred to one for each state. The second is Wing and Gong's
- * (1993) with Lowe's memory of configurations (2016, §3). Ours walks over events forwards and backwards, so that what is
- * linearized is always "all before the first completion still unexplained, and some of those then open", which needs no linked
- * list and makes a short, exact key; a read that fits is taken at once and for all.
+ * <p><b>Frontier.</b> The first search is Lowe's just-in-time linearization (2016, §5), with three changes. A
+ * configuration records which operations are still owed as well as which are linearized, so a hidden write need not be
+ * linearized, and one configuration represents all orders that no client could distinguish. The search looks ahead for
+ * values that are or are not needed ({@link dev.ariadne.checker.search.Reduction}). So few choices remain that it
+ * usually follows a single configuration, and follows all of them only where that one gets stuck. To prove a violation,
+ * it need not start from the beginning. It suffices that no configuration possible shortly before can continue, even
+ * when they are <em>blurred</em>, that is, over-approximated by one per state.
  *
- * <p>Histories whose values tell which operation wrote them need no search ({@code FastPath}): real time alone decides, after Gibbons and Korach
- * (1997) for registers, and after Henzinger, Sezgin and Vafeiadis (2013) for queues. Ours differ from the papers in that they go
- * through the completions in order, so that they stop at the first that no order explains, and in that operations of unknown outcome
- * and compare-and-sets are part of it.
+ * <p><b>Depth-first.</b> The second search is that of Wing and Gong (1993), with Lowe's memoization (2016, §3). This
+ * version walks the events forwards and backwards, so the linearized set is always everything before the first
+ * unexplained completion plus some open operations. That needs no linked list and gives a short, exact key. A legal
+ * read is taken immediately and never reconsidered.
+ *
+ * <p><b>Fast paths.</b> If each value identifies its writer, real time alone decides and no search is needed. The fast
+ * paths follow Gibbons and Korach (1997) for registers, and Henzinger, Sezgin and Vafeiadis (2013) for queues. Unlike
+ * the papers, they process completions in order to find the first violation, and they support indeterminate operations
+ * and compare-and-set.
  */
 @NullMarked
 package dev.ariadne.checker.search;

@@ -1,14 +1,14 @@
 "use strict";
-/* The timeline. Operations are columns of numbers in order of invocation; only what can be seen is drawn. */
+/* The timeline. Operations are columns of numbers in order of invocation; only the visible ones are drawn. */
 (() => {
   const data = JSON.parse(document.getElementById("data").textContent);
   const $ = id => document.getElementById(id);
   const count = data.start.length;
   const UNKNOWN = 2, LOOKS = 4, ROW = 22, BAR = 15, GUTTER = 54;
-  /* So many events before it fails, what belongs to the core is not in one picture with it: bars would be thinner than lines. */
+  /* Core operations more than this many events before the failure are not zoomed to, because the bars would be too thin. */
   const FAR = 600;
 
-  /* Columns, differences undone. */
+  /* The columns, decoded from differences. */
   const event = new Float64Array(count), eventEnd = new Float64Array(count);
   const time = new Float64Array(count), timeEnd = new Float64Array(count);
   const hasTime = !!data.time;
@@ -26,7 +26,7 @@
     }
     rows = Math.max(rows, data.row[i] + 1);
   }
-  /* Rows, and what follows an operation in its row: there an unknown one stops being drawn. */
+  /* The rows, and the next operation in each row, at which an indeterminate operation stops being drawn. */
   const byRow = Array.from({length: rows}, () => []);
   const next = new Int32Array(count).fill(-1);
   const names = new Array(rows).fill("");
@@ -45,7 +45,7 @@
   };
   const total = () => real ? lastTime : lastEvent;
 
-  /* Where each operation takes effect: just after all before it in the order were invoked, side by side before the next event. */
+  /* The linearization points. Each follows the invocations of all earlier operations in the order, and precedes the next event. */
   function points(order) {
     const at = new Map();
     let latest = -1, latestTime = 0, together = [];
@@ -78,7 +78,7 @@
     return [ink, width];
   }
 
-  /* The first in a row that may still be seen at time t; operations of a row follow one another. */
+  /* The first operation of a row that is still visible at time t. The operations of a row do not overlap. */
   function firstVisible(row, t) {
     let low = 0, high = row.length;
     while (low < high) {
@@ -312,8 +312,8 @@
     const lines = ["process " + data.process[i] + (object && object.name ? ", key " + object.name : "")];
     lines.push("events " + event[i] + (eventEnd[i] === Infinity ? ", never completed" : " to " + eventEnd[i]));
     if (hasTime) lines.push("at " + duration(time[i]) + (timeEnd[i] === Infinity ? "" : ", took " + duration(timeEnd[i] - time[i])));
-    if ((data.outcome[i] & 3) === 1) lines.push("failed: it did not happen");
-    if ((data.outcome[i] & 3) === UNKNOWN) lines.push("outcome unknown: it happened later, or never");
+    if ((data.outcome[i] & 3) === 1) lines.push("failed: it had no effect");
+    if ((data.outcome[i] & 3) === UNKNOWN) lines.push("indeterminate: it took effect at any later time, or never");
     if (point.has(i)) lines.push("takes effect as number " + (point.get(i)[2] + 1));
     if (object && object.failing === i) lines.push("the first completion that no order explains");
     else if (core.has(i)) lines.push("part of the core");

@@ -45,5 +45,5 @@
 (deftest a-history-that-cannot-be-is-refused
   (are [message events] (thrown-with-msg? IllegalArgumentException message (history/pairs events))
     #"^event 1: process 0 invokes while its last operation is open$" [(op 0 :invoke :read nil) (op 0 :invoke :read nil)]
-    #"^event 0: process 3 completes what it never invoked$"          [(op 3 :ok :read 1)]
+    #"^event 0: process 3 completes an operation that it never invoked$"          [(op 3 :ok :read 1)]
     #"^event 0: process 3 has the :type nil, not :invoke, :ok, :fail or :info$" [{:process 3}]))

@@ -68,11 +68,11 @@
 (deftest an-operation-that-the-model-does-not-have-is-refused
   (are [model op message] (thrown-with-msg? IllegalArgumentException message (model/step model op))
     (model/register)           {:f :cas, :value [1 2]}         #"^no function :cas in register, which has :read, :write$"
-    (model/cas-register)       {:f :cas, :value 1}             #"^:cas wants a pair \[from to\], not 1$"
+    (model/cas-register)       {:f :cas, :value 1}             #"^:cas requires a pair \[from to\], not 1$"
     (model/multi-register {})  {:f :read, :value 1}            #"^no function :read in multi-register, which has :txn$"
-    (model/multi-register {})  {:f :txn, :value [[:add 1 2]]}  #"^:txn wants steps .*, not \[\[:add 1 2\]\]$"
+    (model/multi-register {})  {:f :txn, :value [[:add 1 2]]}  #"^:txn requires steps .*, not \[\[:add 1 2\]\]$"
     (model/mutex)              {:f :read, :value 1}            #"^no function :read in mutex, which has :acquire, :release$"
-    (model/set)                {:f :read, :value 1}            #"^:read wants a set, not 1$"
+    (model/set)                {:f :read, :value 1}            #"^:read requires a set, not 1$"
     (model/fifo-queue)         {:f :pop, :value 1}             #"^no function :pop in fifo-queue, which has :enqueue, :dequeue$"
     (model/unordered-queue)    {:f :pop, :value 1}             #"^no function :pop in unordered-queue, which has"))
 
@@ -89,7 +89,7 @@
     "unordered-queue" [1 1]   (after (model/unordered-queue) [:enqueue 1] [:enqueue 1]))
   (are [model-name initial message] (thrown-with-msg? IllegalArgumentException message (model/named model-name initial))
     "stack"          nil  #"^no model 'stack' in this port, which has cas-register, fifo-queue, multi-register, mutex, noop"
-    "mutex"          3    #"^mutex starts free or held, not 3$"
-    "set"            3    #"^set starts with a list, not 3$"
-    "fifo-queue"     3    #"^fifo-queue starts with a list, not 3$"
-    "multi-register" 3    #"^multi-register starts with a map of registers, not 3$"))
+    "mutex"          3    #"^the initial state of mutex must be free or held, not 3$"
+    "set"            3    #"^the initial state of set must be a list, not 3$"
+    "fifo-queue"     3    #"^the initial state of fifo-queue must be a list, not 3$"
+    "multi-register" 3    #"^the initial state of multi-register must be a map of registers, not 3$"))

@@ -56,7 +56,7 @@ class EdnParserTest {
     }
 
     @Test
-    void what_clojure_prints_beyond_edn() {
+    void parses_clojure_extensions_of_edn() {
         assertThat(parse("-6/4")).isEqualTo(new Ratio(BigInteger.valueOf(-3), BigInteger.TWO));
         assertThat(parse("6/3")).isEqualTo(2L);
         assertThat(parse("0x1fN")).isEqualTo(31L);
@@ -70,7 +70,7 @@ class EdnParserTest {
     }
 
     @Test
-    void a_byte_order_mark_is_no_character() {
+    void skips_a_byte_order_mark() {
         assertThat(parse("\ufeff[1]")).isEqualTo(List.of(1L));
         assertThatThrownBy(() -> parse("\ufeff]")).hasMessage("in:1:1: expected a value, found ']'");
     }
@@ -93,24 +93,24 @@ class EdnParserTest {
                 "1] | in:1:2: expected the end, found ']'",
                 "{:a} | in:1:1: a map with a key that has no value",
                 "[{:a 1 :a 2}] | in:1:2: a map with key :a twice",
-                "#{1 1} | in:1:1: a set with an element twice",
-                "\"ab | in:1:1: a string that never ends",
-                "\"a\\q\" | in:1:3: '\\q' is no escape of EDN",
-                "\"\\u12\" | in:1:2: \\u wants four hexadecimal digits",
-                "\\nope | in:1:1: '\\nope' is no character of EDN",
-                "12x | in:1:1: '12x' is no value of EDN",
-                "007 | in:1:1: '007' is no value of EDN",
-                ":: | in:1:1: '::' is no value of EDN",
-                "#1 2 | in:1:1: '#1' is no tag",
-                "#\u0000 2 | in:1:1: '#\\u0000' is no tag",
-                "##\u0000x | in:1:1: '##\\u0000x' is none of ##Inf, ##-Inf, ##NaN",
+                "#{1 1} | in:1:1: a set with a duplicate element",
+                "\"ab | in:1:1: unterminated string",
+                "\"a\\q\" | in:1:3: '\\q' is not a valid EDN escape",
+                "\"\\u12\" | in:1:2: \\u requires four hexadecimal digits",
+                "\\nope | in:1:1: '\\nope' is not a valid EDN character",
+                "12x | in:1:1: '12x' is not a valid EDN value",
+                "007 | in:1:1: '007' is not a valid EDN value",
+                ":: | in:1:1: '::' is not a valid EDN value",
+                "#1 2 | in:1:1: '#1' is not a valid tag",
+                "#\u0000 2 | in:1:1: '#\\u0000' is not a valid tag",
+                "##\u0000x | in:1:1: '##\\u0000x' is not one of ##Inf, ##-Inf, ##NaN",
                 "#:\u0000 2 | in:1:1: '#:\\u0000' is not followed by a map",
                 "[#_] | in:1:4: expected a value, found ']'",
-                "##Nan | in:1:1: '##Nan' is none of ##Inf, ##-Inf, ##NaN",
-                "1/0 | in:1:1: '1/0' is no value of EDN",
+                "##Nan | in:1:1: '##Nan' is not one of ##Inf, ##-Inf, ##NaN",
+                "1/0 | in:1:1: '1/0' is not a valid EDN value",
                 "#:a [1] | in:1:1: '#:a' is not followed by a map",
                 "[\\ ] | in:1:2: a character is missing after '\\'",
-                "1e99999999999M | in:1:1: '1e99999999999M' is no value of EDN",
+                "1e99999999999M | in:1:1: '1e99999999999M' is not a valid EDN value",
                 "`\"a\nb\" \u0001x` | in:2:4: expected the end, found '\\u0001'",
             })
     void errors_are_one_line_that_points_at_the_cause(String text, String message) {
@@ -134,16 +134,16 @@ class EdnParserTest {
     }
 
     @Test
-    void strings_are_bounded_when_they_are_read_from_afar() {
+    void strings_in_a_stream_are_bounded() {
         byte[] text = ("[\"" + "x".repeat(20_000_000)).getBytes(UTF_8);
         assertThatThrownBy(() -> new EdnParser(TextSource.of("in", new ByteArrayInputStream(text))).next())
                 .isInstanceOf(EdnException.class)
                 .hasMessageContaining("a value of more than 8388608 characters");
     }
 
-    /** The buffer ends at each place within the values once. */
+    /** Puts the buffer boundary at every position within the values. */
     @Test
-    void it_does_not_matter_where_a_buffer_ends() {
+    void buffer_boundaries_do_not_affect_the_result() {
         String values =
                 "[-12345 :ab/c \"d\u00e9\u20ac\ud83d\ude00\\n e\" #{sym 1.5e3} #tag{\\newline [nil]}] ; the end\n";
         Object expected = parse(values);
@@ -158,7 +158,7 @@ class EdnParserTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 65_530, 65_535, 65_536, 200_000})
-    void a_byte_that_is_not_utf_8_is_pointed_at(int before) {
+    void invalid_utf_8_is_reported_with_its_position(int before) {
         byte[] text = ("[\n\"" + "x".repeat(before) + "?").getBytes(UTF_8);
         text[text.length - 1] = (byte) 0xe9;
         TextSource source = TextSource.of("in", new ByteArrayInputStream(text));
@@ -168,20 +168,20 @@ class EdnParserTest {
     }
 
     @Test
-    void a_byte_that_is_not_utf_8_is_pointed_at_behind_a_number_sign() {
+    void invalid_utf_8_after_a_number_sign_is_reported_with_its_position() {
         TextSource source = TextSource.of("in", new ByteArrayInputStream(new byte[] {'#', (byte) 0xff}));
         assertThatThrownBy(() -> new EdnParser(source).next())
                 .hasMessage("in:1:2: byte 0xff is not UTF-8 here; save the file as UTF-8");
     }
 
     @Test
-    void strings_of_one_hash_are_not_one_string() {
+    void strings_with_equal_hashes_stay_distinct() {
         assertThat(parse("[\"Aa\" \"BB\" :Aa :BB [\"Aa\"] [\"BB\"]]"))
                 .isEqualTo(List.of("Aa", "BB", new Keyword("Aa"), new Keyword("BB"), List.of("Aa"), List.of("BB")));
     }
 
     @Test
-    void values_that_come_again_are_one_object() {
+    void repeated_values_are_deduplicated() {
         List<?> values = (List<?>) parse("[123456 \"ab\" [1 :a] 123456 \"ab\" [1 :a]]");
         for (int i = 0; i < 3; i++) {
             assertThat(values.get(i)).isSameAs(values.get(i + 3));
@@ -189,19 +189,19 @@ class EdnParserTest {
     }
 
     @Property(tries = 500, seed = "271")
-    void what_was_printed_reads_back_equal(@ForAll("values") Object value) {
+    void printed_values_survive_a_round_trip(@ForAll("values") Object value) {
         assertThat(parse(EdnWriter.print(value))).isEqualTo(value);
     }
 
     @Property(tries = 500, seed = "314")
-    void json_holds_what_edn_holds(@ForAll("values") Object value) {
+    void json_can_represent_every_edn_value(@ForAll("values") Object value) {
         String json = JsonWriter.print(value);
         assertThat(new JsonParser(TextSource.of("in", json)).next()).isEqualTo(value);
         assertThat(json).doesNotContain("\n");
     }
 
     @Property(tries = 2_000, seed = "828")
-    void any_text_is_read_or_refused(@ForAll("texts") String text) {
+    void any_text_is_parsed_or_rejected(@ForAll("texts") String text) {
         try {
             Object value = parse(text);
             assertThat(parse(EdnWriter.print(value))).isEqualTo(value);

@@ -47,7 +47,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void a_failed_operation_keeps_its_end_and_has_no_answer() {
+    void failed_operation_has_a_completion_but_no_output() {
         Operation failed =
                 read("{:process 0 :type :invoke :f :write :value 1} {:process 0 :type :fail :f :write :value 1}")
                         .operations()
@@ -57,7 +57,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void an_operation_without_an_end_stays_open() {
+    void operation_without_a_completion_stays_open() {
         Operation open = read("{:process 0 :type :invoke :f :write :value 1}")
                 .operations()
                 .get(0);
@@ -67,14 +67,14 @@ class JepsenReaderTest {
     }
 
     @Test
-    void after_an_unknown_end_the_operation_stays_open_and_the_process_goes_on() {
+    void process_may_continue_after_an_indeterminate_operation() {
         History history = read(EVENTS + "{:process 1 :type :invoke :f :read}");
         assertThat(history.operations()).hasSize(3);
         assertThat(history.operations().get(1).deadline()).isEqualTo(Integer.MAX_VALUE);
     }
 
     @Test
-    void keyed_values_are_taken_apart() {
+    void keyed_values_are_split() {
         Operation get = JepsenReader.parse(
                         "in",
                         "{:process 0 :type :invoke :f :get :value [\"k\" nil]} {:process 0 :type :ok :f :get :value"
@@ -88,7 +88,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void json_lines_say_the_same() {
+    void json_lines_give_the_same_history_as_edn() {
         String json = """
             {"process":0,"type":"invoke","f":"read","value":null,"time":5,"index":0}
             {"process":"nemesis","type":"info","f":"start"}
@@ -104,7 +104,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void json_may_come_in_any_pieces() throws IOException {
+    void json_may_arrive_one_byte_at_a_time() throws IOException {
         String json = " \n[\n {\n \"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":\"é\"}]";
         for (String text : List.of(json, json.strip(), json.replace("\n", " ".repeat(20_000)))) {
             byte[] bytes = text.getBytes(UTF_8);
@@ -117,7 +117,7 @@ class JepsenReaderTest {
                 .hasMessage("in:3:3: byte 0xff is not UTF-8 here; save the file as UTF-8");
     }
 
-    /** As a slow pipe gives them. */
+    /** Delivers one byte per read, like a slow pipe. */
     private static InputStream aByteAtATime(byte[] bytes) {
         return new ByteArrayInputStream(bytes) {
             @Override
@@ -128,7 +128,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void a_key_stands_in_the_value_or_apart_or_in_a_tagged_pair() {
+    void key_may_be_in_the_value_in_its_own_field_or_in_a_tagged_pair() {
         Operation expected = new Operation(
                 0, "k", "get", null, Outcome.OK, "v", new Moment(0, Moment.NO_TIME), new Moment(1, Moment.NO_TIME));
         for (String text : List.of(
@@ -151,7 +151,7 @@ class JepsenReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"fail", "info"})
-    void an_argument_that_only_the_end_knows_is_taken_from_there(String end) {
+    void missing_argument_is_taken_from_the_completion(String end) {
         String text = "{:process 0 :type :invoke :f :cas :value %s} {:process 0 :type :%s :f :cas :value %s}";
         assertThat(read(text.formatted("nil", end, "[1 2]")).operations().get(0).input())
                 .isEqualTo(List.of(1L, 2L));
@@ -174,7 +174,7 @@ class JepsenReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {":nemesis", "nil", "start-nemesis", "\"nemesis\""})
-    void who_is_no_client_has_events_and_no_operations(String process) {
+    void events_of_non_clients_are_numbered_but_are_not_operations(String process) {
         String text = "{:process " + process + " :type :info :f :kill}";
         assertThat(read(text).operations()).isEmpty();
         assertThat(read(text + "{:process 0 :type :invoke :f :read}")
@@ -186,7 +186,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void an_index_below_zero_is_none() {
+    void negative_index_is_ignored() {
         assertThat(read("{:index -1 :process :n} {:index -1 :process :n}").operations())
                 .isEmpty();
     }
@@ -204,23 +204,23 @@ class JepsenReaderTest {
                 "{\"process\":\"c1\"} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
                 "{\"process\":1,\"process\":1} | in:1:1: an object with member \"process\" twice",
                 "{\"value\":{\"a\":1,\"a\":1}} | in:1:17: an object with member \"a\" twice",
-                "{\"process\":01} | in:1:12: '01' is no value of JSON",
-                "{\"process\":nul} | in:1:12: 'nul' is no value of JSON",
+                "{\"process\":01} | in:1:12: '01' is not a valid JSON value",
+                "{\"process\":nul} | in:1:12: 'nul' is not a valid JSON value",
                 "{\"process\":} | in:1:12: expected a value, found '}'",
                 "{\"process\" 1} | in:1:12: expected ':', found '1'",
-                "{\"process | in:1:2: a string that never ends",
-                "{\"a\":\"\\x\"} | in:1:7: '\\x' is no escape of JSON",
-                "{\"a\":\"\\u12\"} | in:1:7: \\u wants four hexadecimal digits",
+                "{\"process | in:1:2: unterminated string",
+                "{\"a\":\"\\x\"} | in:1:7: '\\x' is not a valid JSON escape",
+                "{\"a\":\"\\u12\"} | in:1:7: \\u requires four hexadecimal digits",
                 "`{\"a\":\n\"\n\"}` | in:2:2: a control character in a string",
                 "{\"a\":{\"#edn\":\"[\"}} | in:1:6: in the EDN, #edn:1:1: '[' is never closed",
                 "{\"type\":\"ok\"} | in:1:1: an operation without \"process\"",
             })
-    void errors_in_json_too(String text, String message) {
+    void json_errors_point_at_the_event(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(EdnException.class).hasMessage(message);
     }
 
     @Test
-    void an_event_without_a_key_is_not_about_that_of_the_one_before() {
+    void event_without_a_key_does_not_inherit_the_previous_key() {
         assertThat(read("{:process 0 :type :invoke :f :put :key 1} {:process 1 :type :invoke :f :put}")
                         .operations())
                 .extracting(Operation::key)
@@ -228,7 +228,7 @@ class JepsenReaderTest {
     }
 
     @Test
-    void deep_json_is_refused() {
+    void deeply_nested_json_is_rejected() {
         assertThatThrownBy(() -> read("{\"value\":" + "[".repeat(100_000)))
                 .isInstanceOf(EdnException.class)
                 .hasMessageContaining("nested deeper than 256");
@@ -254,7 +254,7 @@ class JepsenReaderTest {
                         + " completes :b",
                 "{:process 0 :type :invoke :f :a} {:process 0 :type :invoke :f :a} | in:1:34: process 0 invokes while"
                         + " its last operation is open",
-                "{:process 0.5 :type :invoke :f :a} | in:1:1: :process is an integer or a name, not 0.5",
+                "{:process 0.5 :type :invoke :f :a} | in:1:1: :process must be an integer or a name, not 0.5",
                 "{:process 0 :type :invoke :process 1} | in:1:1: a map with key :process twice",
                 "{:process 0 :type} | in:1:1: a map with a key that has no value",
                 "{:process 0] | in:1:12: expected '}', found ']'",
@@ -265,9 +265,9 @@ class JepsenReaderTest {
                         + "\u001b\"} {:process 0 :type :ok :f :b}` | in:2:5: process 0 invoked :a\\u000a\\u001b and"
                         + " completes :b",
                 "{:index 4 :process :n} {:index 3 :process :n} | in:1:24: :index 3 after :index 4; if the file is out"
-                        + " of order, --by-time orders events by time",
+                        + " of order, use --by-time to sort events by time",
                 "{:index 4 :process :n} {:index 4 :process :n} | in:1:24: :index 4 after :index 4; if the file is out"
-                        + " of order, --by-time orders events by time",
+                        + " of order, use --by-time to sort events by time",
                 "{:process 0 :type :invoke :f :put :key 1} {:process 0 :type :info :f :put :key 2} | in:1:43: process"
                         + " 0 invoked on key 1 and completes on key 2",
             })
@@ -279,13 +279,13 @@ class JepsenReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{:process 0 :type :invoke :f :a :value 1} | in:1:1: :value is a pair [key value], not 1",
+                "{:process 0 :type :invoke :f :a :value 1} | in:1:1: :value must be a pair [key value], not 1",
                 "{:process 0 :type :invoke :f :a :value [1 2]} {:process 0 :type :ok :f :a :value [2 2]} "
                         + "| in:1:47: process 0 invoked on key 1 and completes on key 2",
                 "{:process 0 :type :invoke :f :a :value [1 2]} {:process 0 :type :info :f :a :value [2 2]} "
                         + "| in:1:47: process 0 invoked on key 1 and completes on key 2",
             })
-    void errors_in_keys_too(String text, String message) {
+    void key_errors_point_at_the_event(String text, String message) {
         assertThatThrownBy(() -> JepsenReader.parse("in", text, true))
                 .isInstanceOf(EdnException.class)
                 .hasMessage(message);

@@ -52,11 +52,11 @@ class RecorderTest {
     }
 
     @Test
-    void only_ok_has_an_answer() {
+    void only_successful_operations_have_an_output() {
         int write = recorder.invoke(0, null, "write", 1L, 0);
         assertThatThrownBy(() -> recorder.complete(write, Outcome.FAIL, 7L, 0))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("an operation that ended FAIL with output 7");
+                .hasMessage("an operation with outcome FAIL must not have the output 7");
         recorder.complete(write, Outcome.FAIL, null, 0);
         assertThat(recorder.history().operations().get(0).completed()).isEqualTo(new Moment(1, 0));
     }

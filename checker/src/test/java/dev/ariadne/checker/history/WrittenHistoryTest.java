@@ -22,7 +22,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 
-/** What the writers write, the reader reads; and what damage does to it. */
+/** Tests that the reader accepts the writers' output, and how it handles corruption. */
 class WrittenHistoryTest {
     @Property(tries = 1_000, seed = "4711")
     void a_written_history_reads_back_equal(@ForAll("histories") History history) {
@@ -31,9 +31,9 @@ class WrittenHistoryTest {
                 .isEqualTo(history);
     }
 
-    /** A file that a disk, an editor or an enemy has been at gives a history or one line that names the place. */
+    /** A corrupted file gives either a history or a one-line error with the position. */
     @Property(tries = 6_000, seed = "1147")
-    void a_damaged_file_is_read_or_refused_in_one_line(@ForAll("damaged") byte[] file) throws IOException {
+    void corrupted_file_is_read_or_rejected_in_one_line(@ForAll("damaged") byte[] file) throws IOException {
         boolean read = true;
         try {
             JepsenReader.read("file", new ByteArrayInputStream(file), true);
@@ -52,7 +52,7 @@ class WrittenHistoryTest {
     }
 
     @Test
-    void porcupine_s_log_has_the_key_apart() {
+    void porcupine_log_has_a_separate_key_field() {
         String log = """
                 {:process 3, :type :invoke, :f :append, :key "7", :value "x 3 0 y"}
                 {:process 1, :type :invoke, :f :get, :key "7", :value nil}
@@ -65,22 +65,22 @@ class WrittenHistoryTest {
     }
 
     @Test
-    void what_porcupine_s_log_cannot_hold_is_refused_in_words() {
+    void porcupine_log_rejects_unsupported_operations() {
         Recorder lost = new Recorder();
         lost.invoke(0, "k", "put", "v", 0);
         assertThatThrownBy(() -> PorcupineWriter.print(lost.history()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("porcupine's log has answered put, append and get alone, not event 0, :put UNKNOWN");
+                .hasMessage("porcupine's log supports only successful put, append and get, not event 0, :put UNKNOWN");
         Recorder quoted = new Recorder();
         quoted.complete(quoted.invoke(0, "k", "put", "\"", 0), Outcome.OK, null, 0);
         assertThatThrownBy(() -> PorcupineWriter.print(quoted.history()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "porcupine's log has strings without quotes, backslashes and ends of lines alone, not event 0");
+                        "porcupine's log supports only strings without quotes, backslashes or line breaks; see event 0");
     }
 
     @Test
-    void a_function_that_is_no_keyword_is_a_string() {
+    void function_that_is_not_a_valid_keyword_is_written_as_a_string() {
         Recorder recorder = new Recorder();
         recorder.invoke(0, null, "two words", 1L, Moment.NO_TIME);
         assertThat(JepsenWriter.print(recorder.history()))
@@ -88,7 +88,7 @@ class WrittenHistoryTest {
     }
 
     @Test
-    void a_client_that_lost_an_answer_gets_a_new_number_for_knossos() {
+    void client_is_renumbered_after_an_indeterminate_operation() {
         Recorder recorder = new Recorder();
         recorder.complete(recorder.invoke(0, null, "write", 1L, 0), Outcome.UNKNOWN, null, 0);
         recorder.complete(recorder.invoke(1, null, "write", 2L, 0), Outcome.OK, null, 0);
@@ -147,7 +147,7 @@ class WrittenHistoryTest {
         return whole;
     }
 
-    /** A few clients that do and answer anything. */
+    /** Generates a few clients with arbitrary requests and responses. */
     private static History history(Random random) {
         Recorder recorder = new Recorder();
         Integer[] open = new Integer[4];

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the Clojure tests, and holds the Clojure sources to the rules for Java ones. */
+/** Runs the Clojure tests, and applies the rules for Java sources to the Clojure sources. */
 class ClojureTest {
     static List<String> testNamespaces() throws IOException {
         return sources("src/test/clojure").stream()
@@ -31,7 +31,10 @@ class ClojureTest {
                 .toList();
     }
 
-    /** Some tests show that a search stops; on a thread of their own, since one that does not may not listen either. */
+    /**
+     * Some tests show that a search stops. They run on a separate thread, because a runaway search may ignore
+     * interrupts.
+     */
     @ParameterizedTest
     @MethodSource("testNamespaces")
     @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -52,14 +55,17 @@ class ClojureTest {
         Clojure.var("clojure.core", "require").invoke(Clojure.read(namespace));
     }
 
-    /** Clojure compiles a source that is not older than its classes, which would cost every first call a second or two. */
+    /**
+     * Clojure recompiles a source that is not older than its classes, which would add a second or two to the first
+     * call.
+     */
     @Test
-    void no_source_lies_beside_its_classes() {
+    void sources_are_not_packaged_with_their_classes() {
         assertThat(Knossos.class.getResource("facade__init.class")).isNotNull();
         assertThat(Knossos.class.getResource("facade.clj")).isNull();
     }
 
-    /** A call that Clojure resolves at run time, or arithmetic on boxes, costs more than the search. */
+    /** Reflection or boxed arithmetic would cost more than the search itself. */
     @Test
     void sources_compile_without_warnings() throws Exception {
         String files = sources("src/main/clojure").stream()
@@ -73,7 +79,7 @@ class ClojureTest {
                 """.formatted(files))).isEqualTo("");
     }
 
-    /** What {@code code} gives in a Clojure of its own, since to load a source again is to break what was built on it. */
+    /** Evaluates {@code code} in a separate Clojure runtime, because reloading a namespace breaks its dependents. */
     private static Object evaluateApart(String code) throws Exception {
         List<URL> classPath = new ArrayList<>();
         for (String entry : Splitter.on(File.pathSeparatorChar).split(System.getProperty("java.class.path"))) {

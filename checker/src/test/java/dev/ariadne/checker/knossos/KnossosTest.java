@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The facade; the searches themselves are tested in Clojure, and beside the other engines. One that never ends ends the test. */
+/**
+ * Tests the facade. The searches are tested in Clojure and against the other engines. The timeout catches a runaway
+ * search.
+ */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KnossosTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
@@ -49,7 +52,7 @@ class KnossosTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void an_order_is_given_to_those_who_ask(Engine engine) {
+    void order_is_returned_on_request(Engine engine) {
         List<Operation> operations = operations(LATE_READ);
         ObjectVerdict verdict =
                 engine.check(REGISTER, operations, Limits.steps(100).withOrder());
@@ -61,13 +64,13 @@ class KnossosTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void the_steps_of_an_empty_history_are_none(Engine engine) {
+    void empty_history_takes_no_steps(Engine engine) {
         assertThat(engine.check(REGISTER, List.of(), Limits.steps(1))).isEqualTo(ObjectVerdict.linearizable(0, 0));
     }
 
     @ParameterizedTest
     @MethodSource("engines")
-    void what_is_undecided_says_why_and_up_to_where_all_is_well(Engine engine) {
+    void unknown_verdict_has_a_reason_and_a_valid_prefix(Engine engine) {
         ObjectVerdict verdict = engine.check(REGISTER, operations(LATE_READ), Limits.steps(1));
         assertThat(verdict.answer()).isEqualTo(Answer.UNKNOWN);
         assertThat(verdict.event().orElseThrow()).isIn(5, 7);
@@ -84,7 +87,7 @@ class KnossosTest {
     }
 
     @Test
-    void an_analysis_is_what_knossos_prints() {
+    void analysis_has_the_format_of_knossos() {
         String history = """
                 {:process 0, :type :invoke, :f :write, :value 1, :time 5}
                 {:process 0, :type :ok,     :f :write, :value 1, :time 6}
@@ -108,7 +111,7 @@ class KnossosTest {
     }
 
     @Test
-    void values_mean_in_clojure_what_they_mean_in_java() {
+    void values_are_equal_in_clojure_exactly_when_they_are_in_java() {
         String transactions = """
                 {:process 0, :type :invoke, :f :txn, :value [[:write :x #{1 a}] [:read :y nil]]}
                 {:process 0, :type :ok,     :f :txn, :value [[:write :x #{1 a}] [:read :y {"k" \\c}]]}
@@ -121,7 +124,7 @@ class KnossosTest {
     }
 
     @Test
-    void a_client_that_never_hears_back_may_ask_again() {
+    void client_may_continue_after_an_indeterminate_operation() {
         Recorder recorder = new Recorder();
         recorder.invoke(0, null, "write", 1L, 0);
         int read = recorder.invoke(0, null, "read", null, 0);
@@ -131,14 +134,14 @@ class KnossosTest {
     }
 
     @Test
-    void an_undecided_analysis_says_why() {
+    void unknown_analysis_has_a_cause() {
         assertThat(Knossos.analysis("cas-register", 0L, operations(LATE_READ), 1))
                 .containsEntry(new Keyword("valid?"), new Keyword("unknown"))
                 .containsEntry(new Keyword("cause"), "more than 1 steps");
     }
 
     @Test
-    void what_a_model_does_not_have_is_refused() {
+    void unsupported_operation_is_rejected() {
         assertThatThrownBy(() -> Knossos.analysis("mutex", null, operations(LATE_READ), 100))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("no function :write in mutex, which has :acquire, :release");

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ModelsTest {
     private static final Pattern OPERATION = Pattern.compile("(\\w+) (.*) (OK|UNKNOWN) (.*)");
 
-    /** Operations as {@code function input outcome output}; the model allows them in this order, up to {@code refused}. */
+    /**
+     * Each operation is {@code function input outcome output}. The model must accept them in order, up to
+     * {@code refused}.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -77,7 +80,7 @@ class ModelsTest {
                 "key-value | nil | cas [\"a\" \"b\"] OK false | cas [\"a\" \"b\"] UNKNOWN nil",
                 "key-value | \"a\" | cas [\"a\" \"b\"] UNKNOWN nil, get nil OK \"b\" | cas [\"a\" \"b\"] OK [false \"c\"]",
             })
-    void what_a_model_allows_and_what_not(String name, String initial, String allowed, String refused) {
+    void models_accept_and_reject_the_expected_operations(String name, String initial, String allowed, String refused) {
         allowsThenRefuses(Models.named(name, edn(initial)), allowed, refused);
     }
 
@@ -97,31 +100,31 @@ class ModelsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "register | cas [0 1] OK nil | no function :cas in this model, which has read, write; for :cas there are cas-register and key-value",
-                "cas-register | cas 1 OK nil | :cas wants a pair, not 1",
-                "cas-register | add 1 OK nil | no function :add in this model, which has read, write, cas; for :add there are set and counter",
+                "register | cas [0 1] OK nil | no function :cas in this model, which has read, write; :cas is supported by cas-register and key-value",
+                "cas-register | cas 1 OK nil | :cas requires a pair, not 1",
+                "cas-register | add 1 OK nil | no function :add in this model, which has read, write, cas; :add is supported by set and counter",
                 "mutex | lock nil OK nil | no function :lock in this model, which has acquire, release",
-                "multi-register | txn 1 OK 1 | :txn wants a list of steps, not 1",
-                "multi-register | txn [[:add :x 1]] UNKNOWN nil | :txn wants steps [:read k v] or [:write k v], not [:add :x 1]",
-                "multi-register | write 1 OK nil | no function :write in this model, which has txn; for :write there are register and cas-register",
-                "fifo-queue | enqueue nil OK nil | :enqueue wants a value, not nil",
+                "multi-register | txn 1 OK 1 | :txn requires a list of steps, not 1",
+                "multi-register | txn [[:add :x 1]] UNKNOWN nil | :txn requires steps [:read k v] or [:write k v], not [:add :x 1]",
+                "multi-register | write 1 OK nil | no function :write in this model, which has txn; :write is supported by register and cas-register",
+                "fifo-queue | enqueue nil OK nil | :enqueue requires a value, not nil",
                 "fifo-queue | push 1 OK nil | no function :push in this model, which has enqueue, dequeue",
                 "unordered-queue | push 1 OK nil | no function :push in this model, which has enqueue, dequeue",
-                "set | add nil OK nil | :add wants a value, not nil",
-                "set | read nil OK 1 | :read wants a set or a list as the answer, not 1",
+                "set | add nil OK nil | :add requires a value, not nil",
+                "set | read nil OK 1 | :read requires a set or a list as its output, not 1",
                 "set | pop nil OK 1 | no function :pop in this model, which has add, remove, read",
-                "counter | add \"1\" OK nil | :add wants an integer, not \"1\"",
-                "counter | read nil OK 1.5 | :read wants an integer, not 1.5",
+                "counter | add \"1\" OK nil | :add requires an integer, not \"1\"",
+                "counter | read nil OK 1.5 | :read requires an integer, not 1.5",
                 "counter | sub 1 OK nil | no function :sub in this model, which has add, read",
-                "append-kv | append 1 OK nil | :append wants a string, not 1",
-                "append-kv | get nil OK 1 | :get wants a string, not 1",
-                "append-kv | cas nil OK nil | no function :cas in this model, which has put, append, get; for :cas there are cas-register and key-value",
-                "key-value | put nil OK nil | :put wants a value, not nil",
-                "key-value | cas [\"a\" nil] OK false | :cas wants a value, not nil",
-                "key-value | cas [\"a\" \"b\"] OK nil | :cas wants true, false, [false actual] or its input as the answer, not nil",
-                "key-value | add 1 OK nil | no function :add in this model, which has put, get, delete, cas, range; for :add there are set and counter",
+                "append-kv | append 1 OK nil | :append requires a string, not 1",
+                "append-kv | get nil OK 1 | :get requires a string, not 1",
+                "append-kv | cas nil OK nil | no function :cas in this model, which has put, append, get; :cas is supported by cas-register and key-value",
+                "key-value | put nil OK nil | :put requires a value, not nil",
+                "key-value | cas [\"a\" nil] OK false | :cas requires a value, not nil",
+                "key-value | cas [\"a\" \"b\"] OK nil | :cas requires true, false, [false actual] or its input as its output, not nil",
+                "key-value | add 1 OK nil | no function :add in this model, which has put, get, delete, cas, range; :add is supported by set and counter",
             })
-    void an_operation_that_is_not_the_model_s_is_refused_in_words(String name, String operation, String message) {
+    void unsupported_operation_is_rejected_with_a_message(String name, String operation, String message) {
         assertThatThrownBy(() -> step(Models.named(name, null), operation))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("event 0 of process 3: " + message);
@@ -141,22 +144,22 @@ class ModelsTest {
             value = {
                 "stack | nil | no model 'stack'; there are register, cas-register, multi-register, mutex, "
                         + "fifo-queue, unordered-queue, set, counter, key-value, append-kv",
-                "mutex | 1 | mutex starts free or held, not 1",
-                "multi-register | 1 | multi-register starts with a map of registers, not 1",
-                "multi-register | {:x nil} | multi-register has no nil in {:x nil}",
-                "append-kv | 1 | append-kv starts with a string, not 1",
-                "fifo-queue | 1 | fifo-queue starts with a list of elements, not 1",
-                "unordered-queue | [nil] | unordered-queue starts with a set or a list of elements, not [nil]",
-                "set | 1 | set starts with a set or a list of elements, not 1",
-                "counter | 0.5 | counter starts with an integer, not 0.5",
+                "mutex | 1 | the initial state of mutex must be free or held, not 1",
+                "multi-register | 1 | the initial state of multi-register must be a map of registers, not 1",
+                "multi-register | {:x nil} | the initial state of multi-register must not contain nil: {:x nil}",
+                "append-kv | 1 | the initial state of append-kv must be a string, not 1",
+                "fifo-queue | 1 | the initial state of fifo-queue must be a list of elements, not 1",
+                "unordered-queue | [nil] | the initial state of unordered-queue must be a set or a list of elements, not [nil]",
+                "set | 1 | the initial state of set must be a set or a list of elements, not 1",
+                "counter | 0.5 | the initial state of counter must be an integer, not 0.5",
             })
-    void a_model_that_does_not_exist_is_refused_in_words(String name, String initial, String message) {
+    void unknown_model_is_rejected_with_a_message(String name, String initial, String message) {
         assertThatThrownBy(() -> Models.named(name, edn(initial)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message);
     }
 
-    /** The same model under each option, and an operation that one of them refuses. */
+    /** Each row has a model and an operation that only one of the options rejects. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -169,7 +172,7 @@ class ModelsTest {
                 "set | [0] | read nil OK nil | ABSENT",
                 "fifo-queue | [0] | dequeue nil OK nil | ABSENT",
             })
-    void a_nil_answer_says_nothing_or_that_there_is_nothing(
+    void nil_read_is_unknown_or_absent_depending_on_the_option(
             String name, String initial, String operation, NilRead refusing) {
         for (NilRead nilRead : NilRead.values()) {
             ModelOptions options = new ModelOptions(FailedCas.IGNORE, nilRead);
@@ -179,16 +182,15 @@ class ModelsTest {
     }
 
     @Test
-    void an_unordered_queue_has_to_know_what_was_taken() {
+    void unordered_queue_requires_the_dequeued_element() {
         Model<?> model = Models.named("unordered-queue", null, ModelOptions.KNOSSOS);
         assertThatThrownBy(() -> step(model, "dequeue nil OK nil"))
-                .hasMessage("event 0 of process 3: :dequeue wants to know what it took, or nil to mean that there was"
-                        + " nothing, not nil");
+                .hasMessage("event 0 of process 3: :dequeue requires the removed element as its output, not nil");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"cas-register", "key-value"})
-    void a_failed_swap_is_an_observation_if_so_wished(String name) {
+    void failed_cas_is_an_observation_if_configured(String name) {
         Recorder recorder = new Recorder();
         recorder.complete(recorder.invoke(0, null, "cas", edn("[0 1]"), 0), Outcome.FAIL, null, 0);
         recorder.complete(recorder.invoke(0, null, "read", null, 0), Outcome.FAIL, null, 0);
@@ -212,7 +214,7 @@ class ModelsTest {
     }
 
     @Test
-    void so_it_is_where_a_range_reads_the_key() {
+    void failed_cas_is_also_an_observation_for_keys_in_a_range() {
         Recorder recorder = new Recorder();
         recorder.complete(recorder.invoke(0, "a", "cas", edn("[0 1]"), 0), Outcome.FAIL, null, 0);
         recorder.complete(recorder.invoke(0, List.of("a", "b"), "range", null, 0), Outcome.OK, List.of(), 0);

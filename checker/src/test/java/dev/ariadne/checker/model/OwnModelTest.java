@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The example of the package's documentation does what it says. */
+/** Runs the example from the package documentation. */
 class OwnModelTest {
     private record Stack(List<Object> initial) implements Model<List<Object>> {
         @Override

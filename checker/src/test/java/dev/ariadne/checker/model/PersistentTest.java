@@ -14,10 +14,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** The states that share: as their like of the JDK, however they came about, and without a trace in those they came from. */
+/** Compares the persistent collections with the JDK's, and checks that updates leave the original unchanged. */
 @Sampled
 class PersistentTest {
-    /** A key whose hash says little. */
+    /** A key with many hash collisions. */
     private record Clash(int number) {
         @Override
         public int hashCode() {
@@ -26,7 +26,7 @@ class PersistentTest {
     }
 
     @Property(tries = 300, seed = "91")
-    void a_map_is_as_a_map_of_the_jdk(@ForAll long seed) {
+    void map_behaves_like_a_jdk_map(@ForAll long seed) {
         Random random = new Random(seed);
         int range = 1 + random.nextInt(60);
         PersistentMap map = PersistentMap.EMPTY;
@@ -81,14 +81,14 @@ class PersistentTest {
     }
 
     @Test
-    void queues_of_one_hash_and_length_may_differ() {
+    void queues_with_equal_hash_and_length_may_differ() {
         PersistentQueue one = PersistentQueue.EMPTY.with(0).with(31);
         PersistentQueue other = PersistentQueue.EMPTY.with(1).with(0);
         assertThat(one).hasSameHashCodeAs(other).isNotEqualTo(other);
     }
 
     @Property(tries = 300, seed = "92")
-    void a_queue_is_as_a_queue_of_the_jdk(@ForAll long seed) {
+    void queue_behaves_like_a_jdk_queue(@ForAll long seed) {
         Random random = new Random(seed);
         PersistentQueue queue = PersistentQueue.EMPTY;
         ArrayDeque<Integer> twin = new ArrayDeque<>();

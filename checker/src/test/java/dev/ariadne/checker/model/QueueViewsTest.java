@@ -16,7 +16,7 @@ class QueueViewsTest {
     private static final Set<Object> ONE = Set.of(1L);
 
     @Test
-    void who_took_nobody_knows_what_may_have_taken_what_is_not_seen() {
+    void dequeue_of_an_unknown_element_may_take_one_outside_the_projection() {
         Views<?> views = fifo(NilRead.UNKNOWN);
         Operation took = dequeue(Outcome.OK, null);
         assertThat(views.elements(took)).isEmpty();
@@ -26,7 +26,7 @@ class QueueViewsTest {
     }
 
     @Test
-    void who_found_the_whole_queue_empty_found_what_is_seen_of_it_empty() {
+    void empty_dequeue_also_finds_the_projection_empty() {
         Operation found = dequeue(Outcome.OK, null);
         assertThat(fifo(NilRead.ABSENT).operation(found, ONE)).isSameAs(found);
         assertThat(((Model<?>) Models.named("unordered-queue", null))
@@ -36,7 +36,7 @@ class QueueViewsTest {
     }
 
     @Test
-    void what_was_lost_stays_lost_and_what_is_not_seen_is_left_out() {
+    void projection_keeps_indeterminate_dequeues_and_drops_other_elements() {
         Views<?> views = fifo(NilRead.UNKNOWN);
         Operation lost = dequeue(Outcome.UNKNOWN, null);
         assertThat(views.operation(lost, ONE)).isSameAs(lost);

@@ -10,7 +10,7 @@ import dev.ariadne.checker.report.Anomaly.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each kind of anomaly by hand: its core, and its sentence whole. */
+/** Checks the core and the full sentence for a hand-written example of each kind of anomaly. */
 class AnomaliesTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
 
@@ -25,15 +25,14 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.STALE_READ);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 2's read -> 1, begun at event 6, saw 1, although process 1's write 2 had ended before,"
-                                + " at event 3; nothing could leave 1 in between.");
+                        "Process 2's read -> 1, invoked at event 6, saw 1, although process 1's write 2 had completed at event 3. No operation can have written 1 in between.");
         assertThat(labels(finding.core().operations())).containsExactly("write 2", "read -> 1");
         assertThat(labels(finding.core().suppliers())).containsExactly("write 1");
-        assertThat(labels(finding.cast())).containsExactly("write 1");
+        assertThat(labels(finding.related())).containsExactly("write 1");
     }
 
     @Test
-    void a_read_that_goes_back_behind_another_one_is_stale() {
+    void read_older_than_an_earlier_read_is_stale() {
         Finding finding = find(REGISTER, """
                 0 write 1
                 1 read; 1 ok 1
@@ -42,31 +41,29 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.STALE_READ);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 2's read -> 0, begun at event 3, saw 0, although process 1's read -> 1 had ended before,"
-                                + " at event 2; nothing could leave 0 in between.");
+                        "Process 2's read -> 0, invoked at event 3, saw 0, although process 1's read -> 1 had completed at event 2. No operation can have written 0 in between.");
     }
 
     @Test
-    void a_write_that_ended_and_that_nobody_saw_is_lost() {
+    void acknowledged_write_that_no_read_saw_is_lost() {
         Finding finding = find(REGISTER, """
                 0 write 1; 0 ok 1
                 1 write 2; 1 ok 2
                 2 read; 2 ok 1
                 """);
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.LOST_WRITE);
-        assertThat(finding.anomaly().sentence()).endsWith(" Nobody ever saw 2.");
+        assertThat(finding.anomaly().sentence()).endsWith(" No operation ever saw 2.");
     }
 
     @Test
-    void a_value_that_no_operation_leaves_was_never_written() {
+    void value_without_a_write_was_never_written() {
         Finding finding = find(REGISTER, """
                 0 write 1
                 1 read; 1 ok 7
                 """);
         assertThat(finding.anomaly())
                 .isEqualTo(new Anomaly(
-                        Kind.VALUE_NEVER_WRITTEN,
-                        "Process 1's read -> 7 saw 7, which was never there: no operation leaves it."));
+                        Kind.VALUE_NEVER_WRITTEN, "Process 1's read -> 7 saw 7, but no operation writes that value."));
         assertThat(labels(finding.core().operations())).containsExactly("read -> 7");
     }
 
@@ -79,8 +76,8 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.FAILED_OPERATION_TOOK_EFFECT);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 1's read -> 1 saw 1, which only process 0's write 1 would have left, and that failed.");
-        assertThat(labels(finding.cast())).containsExactly("write 1");
+                        "Process 1's read -> 1 saw 1, but the only write of that value, process 0's write 1, failed.");
+        assertThat(labels(finding.related())).containsExactly("write 1");
     }
 
     @Test
@@ -92,9 +89,8 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.READ_FROM_THE_FUTURE);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 1's read -> 1 saw 1 and ended at event 1, before process 0's write 1, the first to leave 1,"
-                                + " began at event 2.");
-        assertThat(labels(finding.cast())).containsExactly("write 1");
+                        "Process 1's read -> 1 saw 1 and completed at event 1, but the first write of that value, process 0's write 1, was not invoked until event 2.");
+        assertThat(labels(finding.related())).containsExactly("write 1");
     }
 
     @Test
@@ -108,8 +104,7 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.LOST_UPDATE);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 0's cas [0 1] and process 1's cas [0 2] both replaced 0, which cannot have been there so"
-                                + " often.");
+                        "Process 0's cas [0 1] and process 1's cas [0 2] both replaced 0, but that value was not written often enough.");
     }
 
     @Test
@@ -124,12 +119,12 @@ class AnomaliesTest {
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
                         "Process 1's read -> 1 saw 1, process 1's write 2 came after it, and then process 1's read -> 1 saw 1"
-                                + " again; but it was left only once, by process 0's write 1.");
+                                + " again, but that value was written only once, by process 0's write 1.");
         assertThat(labels(finding.core().operations())).containsExactly("read -> 1", "write 2", "read -> 1");
     }
 
     @Test
-    void whatever_has_no_name_is_a_contradiction() {
+    void unclassified_anomaly_is_a_contradiction() {
         Finding finding = find(REGISTER, """
                 0 write 2
                 1 cas [2 4]
@@ -141,25 +136,25 @@ class AnomaliesTest {
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.CONTRADICTION);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 1's cas [2 4] and process 2's read -> 0 contradict each other: it needs 0 and finds 4.");
+                        "Process 1's cas [2 4] and process 2's read -> 0 contradict each other: it requires 0, but the value is 4.");
     }
 
     @Test
-    void of_any_model_a_read_that_misses_what_had_ended_is_stale() {
+    void in_any_model_a_read_that_misses_a_completed_operation_is_stale() {
         Finding finding = find(Models.named("append-kv", null), """
                 0 append "a"; 0 ok
                 1 append "b"; 1 ok
                 2 get; 2 ok "a"
                 """);
         assertThat(finding.anomaly())
-                .isEqualTo(new Anomaly(
-                        Kind.STALE_READ,
-                        "Process 2's get -> \"a\" is possible only without process 1's append \"b\", which had ended at event 3,"
-                                + " before it began at event 4: it cannot answer \"a\" in state \"ab\"."));
+                .isEqualTo(
+                        new Anomaly(
+                                Kind.STALE_READ,
+                                "Process 2's get -> \"a\" is possible only without process 1's append \"b\", which completed at event 3, before its invocation at event 4: it cannot return \"a\" in state \"ab\"."));
     }
 
     @Test
-    void of_any_model_what_only_a_failed_operation_explains_shows_that_it_took_effect() {
+    void in_any_model_a_response_explained_only_by_a_failed_operation_shows_that_it_took_effect() {
         Finding finding = find(Models.named("append-kv", null), """
                 0 append "a"; 0 fail
                 2 get; 2 ok "a"
@@ -168,27 +163,27 @@ class AnomaliesTest {
     }
 
     @Test
-    void of_any_model_what_only_a_later_operation_explains_is_from_the_future() {
+    void in_any_model_a_response_explained_only_by_a_later_operation_is_from_the_future() {
         Finding finding = find(Models.named("append-kv", null), """
                 2 get; 2 ok "ab"
                 0 append "a"; 0 ok
                 1 append "b"
                 """);
         assertThat(finding.anomaly())
-                .isEqualTo(new Anomaly(
-                        Kind.READ_FROM_THE_FUTURE,
-                        "Process 2's get -> \"ab\" ended at event 1 and is possible only if an operation took effect that"
-                                + " began after it."));
+                .isEqualTo(
+                        new Anomaly(
+                                Kind.READ_FROM_THE_FUTURE,
+                                "Process 2's get -> \"ab\" completed at event 1 and is possible only if an operation that was invoked later had already taken effect."));
     }
 
     @Test
-    void of_any_model_what_nothing_explains_is_impossible() {
+    void in_any_model_an_unexplained_response_is_impossible() {
         Finding finding = find(Models.named("append-kv", null), "2 get; 2 ok \"a\"");
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.IMPOSSIBLE_ANSWER);
         assertThat(finding.anomaly().sentence())
                 .isEqualTo(
-                        "Process 2's get -> \"a\" is not possible, whatever else happened: it cannot answer \"a\" in state"
-                                + " \"\". If that was there before the recording began, --initial says so.");
+                        "Process 2's get -> \"a\" is impossible, regardless of the other operations: it cannot return \"a\" in state"
+                                + " \"\". If the object was not empty when recording began, specify its initial state (--initial).");
     }
 
     @Test
@@ -207,33 +202,33 @@ class AnomaliesTest {
     }
 
     @Test
-    void locks_queues_and_sets_say_in_their_own_words_why_not() {
+    void locks_queues_and_sets_give_their_own_reasons() {
         assertThat(reasons("mutex", "0 acquire; 0 ok; 1 acquire; 1 ok")).containsExactly("the lock is held");
-        assertThat(reasons("mutex", "1 release; 1 ok")).containsExactly("nobody holds the lock");
+        assertThat(reasons("mutex", "1 release; 1 ok")).containsExactly("the lock is not held");
         assertThat(reasons("fifo-queue", "0 enqueue 1; 0 ok; 0 enqueue 2; 0 ok; 1 dequeue; 1 ok 2"))
-                .containsExactly("it takes 2, and the first is 1");
-        assertThat(reasons("fifo-queue", "1 dequeue; 1 ok 2")).containsExactly("it takes 2, and the queue is empty");
+                .containsExactly("it returns 2, but the first element is 1");
+        assertThat(reasons("fifo-queue", "1 dequeue; 1 ok 2")).containsExactly("it returns 2, but the queue is empty");
         assertThat(reasons("fifo-queue", "0 enqueue 1; 0 ok; 1 dequeue; 1 ok nil"))
-                .containsExactly("it finds nothing, and the first is 1");
+                .containsExactly("it returns nothing, but the first element is 1");
         assertThat(reasons("unordered-queue", "0 enqueue 1; 0 ok; 1 dequeue; 1 ok 2"))
-                .containsExactly("it takes 2, which is not there");
+                .containsExactly("it returns 2, which is not in the queue");
         assertThat(reasons("unordered-queue", "0 enqueue 1; 0 ok; 1 dequeue; 1 ok nil"))
-                .containsExactly("it finds nothing, and there is something: {1 1}");
+                .containsExactly("it returns nothing, but the queue holds {1 1}");
         assertThat(reasons("set", "0 add 1; 0 ok; 1 read; 1 ok [1 2]"))
-                .containsExactly("it sees 2, which is not there");
+                .containsExactly("it returns 2, which is not in the set");
         assertThat(reasons("set", "0 add 1; 0 ok; 1 read; 1 ok []"))
-                .containsExactly("it does not see 1, which is there");
+                .containsExactly("it does not return 1, which is in the set");
         assertThat(reasons("set", "0 add 1; 0 ok; 1 add 1; 1 ok true"))
-                .containsExactly("it answers true, and 1 is there");
+                .containsExactly("it returns true, but 1 is in the set");
     }
 
     private static List<String> reasons(String model, String script) {
-        return find(Models.named(model, null), script).horizon().reasons();
+        return find(Models.named(model, null), script).possibleStates().reasons();
     }
 
-    /** Any of a thousand writes of 1 may be what the read saw; that is not part of the contradiction. */
+    /** The read may have seen any of a thousand writes of 1, so none of them belongs in the core. */
     @Test
-    void a_core_stays_small_however_many_offer_the_value() {
+    void core_stays_small_however_many_writes_supply_the_value() {
         StringBuilder script = new StringBuilder();
         for (int i = 0; i < 1_000; i++) {
             script.append("0 write 1\n0 ok 1\n1 write 2\n1 ok 2\n");
@@ -254,12 +249,12 @@ class AnomaliesTest {
         Core core = Core.of(REGISTER, history.operations(), 5, 1);
         assertThat(core.minimal()).isFalse();
         assertThat(core.operations().size()).isEqualTo(3);
-        assertThat(Report.coreInWords(core)).contains("perhaps fewer would do");
+        assertThat(Report.coreInWords(core)).contains("possibly not minimal");
     }
 
-    /** Writes that may all have happened or not, in any order, leave more sets of them than anyone can follow. */
+    /** Many indeterminate writes, in any order, produce too many configurations to track. */
     @Test
-    void a_core_is_found_where_the_states_cannot_be_followed() {
+    void core_is_found_when_there_are_too_many_states_to_track() {
         StringBuilder script = new StringBuilder();
         for (int i = 0; i < 30; i++) {
             script.append(i).append(" write ").append(i).append('\n');
@@ -279,6 +274,6 @@ class AnomaliesTest {
     }
 
     private static List<String> labels(List<Operation> operations) {
-        return operations.stream().map(Words::label).toList();
+        return operations.stream().map(Labels::label).toList();
     }
 }

@@ -50,7 +50,7 @@ class CertificatesTest {
         });
     }
 
-    /** Whether there is a core of so many operations, tried out where they are no more than three. */
+    /** Returns whether a core of the given size exists, trying all sets of up to three operations. */
     private static boolean hasCoreOf(int size, History history, ObjectVerdict verdict) {
         Prefix prefix = new Prefix(history.operations(), verdict.event().orElseThrow());
         int[] completed = prefix.completed().stream().toArray();
@@ -60,7 +60,7 @@ class CertificatesTest {
                 core.set(prefix.last());
                 core.set(one);
                 core.set(other);
-                if (core.cardinality() == size && !BruteCore.existsOrder(REGISTER, prefix, core)) {
+                if (core.cardinality() == size && !BruteForceCore.existsOrder(REGISTER, prefix, core)) {
                     return true;
                 }
             }
@@ -68,10 +68,10 @@ class CertificatesTest {
         return false;
     }
 
-    /** It fails on what is none. */
+    /** The brute-force check throws if the result is not a core. */
     @Property(tries = 1_000, seed = "5813")
-    void whatever_the_budget_what_is_found_is_a_core(
-            @ForAll("noise") Noise noise, @ForAll @IntRange(min = 10, max = 5_000) int budget) {
+    void result_is_a_core_for_any_budget(
+            @ForAll("noise") ArbitraryHistory noise, @ForAll @IntRange(min = 10, max = 5_000) int budget) {
         Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
         ObjectVerdict object = verdict.objects().get(0).verdict();
         if (!object.isLinearizable()) {
@@ -83,7 +83,7 @@ class CertificatesTest {
     }
 
     @Property(tries = 1_500, seed = "1147")
-    void every_model_has_cores_that_brute_force_accepts(@ForAll("noise") Noise noise) {
+    void every_model_has_cores_that_brute_force_accepts(@ForAll("noise") ArbitraryHistory noise) {
         Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
         ObjectVerdict object = verdict.objects().get(0).verdict();
         List<Operation> operations = noise.history().operations();
@@ -99,8 +99,8 @@ class CertificatesTest {
     }
 
     @Provide
-    Arbitrary<Noise> noise() {
-        return Arbitraries.randomValue(Noise::make);
+    Arbitrary<ArbitraryHistory> noise() {
+        return Arbitraries.randomValue(ArbitraryHistory::make);
     }
 
     @Provide

@@ -21,7 +21,7 @@ class EscapingTest {
     }
 
     @Test
-    void markup_has_no_character_that_means_something_or_that_xml_lacks() {
+    void markup_escapes_special_and_invalid_xml_characters() {
         assertThat(Markup.escape("<a b=\"c\" d='e'>&\u0000\u001b\ud800\ud83d\ude00\uffff"))
                 .isEqualTo("&lt;a b=&quot;c&quot; d=&#39;e&#39;&gt;&amp;\\u0000\\u001b\\ud800\ud83d\ude00\\uffff");
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A few clients of one register, each operation taking effect at some instant of its own; now and then an answer is a lie. */
+/**
+ * Generates a few clients of one register. Each operation takes effect at a random instant, and some responses are
+ * wrong.
+ */
 final class FaultyClients {
     private static final class Call {
         int id;
@@ -28,10 +31,10 @@ final class FaultyClients {
     private final Random random;
     private final int processes;
 
-    /** How many different values are written; 0 if each is new. */
+    /** The number of distinct values written, or 0 if all are unique. */
     private final int values;
 
-    /** One of how many answers is a lie. */
+    /** One in this many responses is wrong. */
     private final int lies;
 
     private final Recorder recorder = new Recorder();
@@ -84,7 +87,7 @@ final class FaultyClients {
         return call;
     }
 
-    /** Takes effect, or should have. */
+    /** Applies an operation, unless it is chosen to be faulty. */
     private void apply(Call call) {
         call.applied = true;
         boolean lie = random.nextInt(lies) == 0;
@@ -109,7 +112,7 @@ final class FaultyClients {
         }
     }
 
-    /** A value that was there, will perhaps be, or never was. */
+    /** Returns a past value, a possible future value, or one that is never written. */
     private Long seen() {
         return random.nextInt(3) > 0 ? past.get(random.nextInt(past.size())) : (Long) (long) random.nextInt(4);
     }

@@ -101,7 +101,8 @@ class LinearizabilityTest {
 
     @Test
     void history_without_a_successful_operation_fails() {
-        assertFails(Models.register()).hasMessageStartingWith("Cannot check linearizability: no operation succeeded.\n");
+        assertFails(Models.register())
+                .hasMessageStartingWith("Cannot check linearizability: no operation succeeded.\n");
         history.write(0, "a", LinearizabilityTest::timeOut);
         assertFails(Models.register())
                 .hasMessageContaining("The first exception was java.io.IOException: timeout")
@@ -116,6 +117,6 @@ class LinearizabilityTest {
         }
         assertThatThrownBy(() -> Linearizability.assertHolds(new Tickets(), history, Limits.steps(3)))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("The history could not be checked for linearizability: the search needs more");
+                .hasMessageStartingWith("The history could not be checked for linearizability within the step budget");
     }
 }

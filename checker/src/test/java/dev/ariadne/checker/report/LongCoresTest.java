@@ -34,12 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Cores of histories too long to try everything: most are minimal whatever the object, and none is more than it says. */
+/**
+ * Tests cores of histories too long for brute force. Most must be minimal for every model, and none may claim too much.
+ */
 class LongCoresTest {
     private static final int STEP_BUDGET = 5_000_000;
     private static final int BRUTE_MAX = 8;
 
-    /** So many events before the end is the last place where a question can begin. */
+    /** The distance in events from the last checkpoint to the end. */
     private static final int NEAR = 512;
 
     static List<String> names() {
@@ -48,7 +50,7 @@ class LongCoresTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void cores_of_a_hundred_and_fifty_operations_are_minimal_whatever_the_object(String name) {
+    void cores_of_a_hundred_and_fifty_operations_are_minimal_for_every_model(String name) {
         List<Core> cores = new ArrayList<>();
         for (int seed = 0; cores.size() < 3 && seed < 20; seed++) {
             History history = LongHistory.play(name, new Random(seed), 150, 5);
@@ -66,7 +68,7 @@ class LongCoresTest {
         assertThat(cores.stream().filter(core -> !core.minimal())).hasSizeLessThanOrEqualTo(cores.size() / 4);
     }
 
-    /** Small ones, too, and by another way of asking: each question from the beginning, and with no end of steps. */
+    /** Also verifies the cores independently, with every query starting at the beginning and no step limit. */
     @ParameterizedTest
     @MethodSource("decidedNames")
     @Tag("live")
@@ -85,7 +87,7 @@ class LongCoresTest {
         assertThat(cores).isEqualTo(1);
     }
 
-    /** A queue of that length, of which elements are taken twice, is too much for every engine. */
+    /** Excludes queues of this length with duplicate dequeues, which no engine can decide. */
     static List<String> decidedNames() {
         return names().stream().filter(name -> !name.equals("fifo-queue")).toList();
     }
@@ -100,22 +102,23 @@ class LongCoresTest {
         for (int number = 0; number < prefix.size(); number++) {
             needed.set(number, core.operations().contains(prefix.operation(number)));
         }
-        assertThat(undivided(view, core.since(), needed)).isEqualTo(Relaxed.Order.NONE);
+        assertThat(undivided(view, core.since(), needed)).isEqualTo(RelaxedHistory.Order.NONE);
         needed.stream().forEach(number -> {
             BitSet fewer = (BitSet) needed.clone();
             fewer.clear(number);
-            assertThat(undivided(view, core.since(), fewer)).isEqualTo(Relaxed.Order.EXISTS);
+            assertThat(undivided(view, core.since(), fewer)).isEqualTo(RelaxedHistory.Order.EXISTS);
         });
     }
 
-    private static <S> Relaxed.Order undivided(View<S> view, int since, BitSet needed) {
-        return new Relaxed<>(view.model(), view.prefix(), since, Long.MAX_VALUE, 0).order(needed, Long.MAX_VALUE);
+    private static <S> RelaxedHistory.Order undivided(View<S> view, int since, BitSet needed) {
+        return new RelaxedHistory<>(view.model(), view.prefix(), since, Long.MAX_VALUE, 0)
+                .order(needed, Long.MAX_VALUE);
     }
 
-    /** Where a question begins makes no difference but in steps. */
+    /** Starting a query from a checkpoint changes only its step count. */
     @Property(tries = 60, seed = "1510")
     @Sampled
-    void a_question_about_the_end_begins_near_it(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void query_about_the_end_starts_from_a_nearby_checkpoint(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         Random random = new Random(seed);
         String name = List.of("register", "key-value", "mutex").get(random.nextInt(3));
         History history = LongHistory.play(name, random, 1_500, 5);
@@ -131,8 +134,8 @@ class LongCoresTest {
     private static <S> void nearTheEnd(Model<S> model, Prefix prefix, Random random) {
         int end = prefix.operation(prefix.last()).deadline();
         int since = random.nextBoolean() ? 0 : end - NEAR - random.nextInt(60);
-        Relaxed<S> divided = new Relaxed<>(model, prefix, since, STEP_BUDGET, STEP_BUDGET);
-        Relaxed<S> undivided = new Relaxed<>(model, prefix, since, STEP_BUDGET, 0);
+        RelaxedHistory<S> divided = new RelaxedHistory<>(model, prefix, since, STEP_BUDGET, STEP_BUDGET);
+        RelaxedHistory<S> undivided = new RelaxedHistory<>(model, prefix, since, STEP_BUDGET, 0);
         for (int question = 0; question < 5; question++) {
             BitSet needed = new BitSet();
             int first = prefix.size() - 200 - (since > 0 ? random.nextInt(60) : 0);
@@ -143,7 +146,7 @@ class LongCoresTest {
                 openAt(since, prefix).stream().forEach(needed::set);
             }
             long before = divided.steps() - undivided.steps();
-            Relaxed.Order order = divided.order(needed, STEP_BUDGET);
+            RelaxedHistory.Order order = divided.order(needed, STEP_BUDGET);
             assertThat(order).isEqualTo(undivided.order(needed, STEP_BUDGET));
             if (question > 1 && since == 0) {
                 assertThat(divided.steps() - undivided.steps()).isLessThan(before);
@@ -151,8 +154,8 @@ class LongCoresTest {
             Statistics.collect(order);
         }
         Statistics.coverage(coverage -> {
-            coverage.check(Relaxed.Order.EXISTS).percentage(share -> share > 10);
-            coverage.check(Relaxed.Order.NONE).percentage(share -> share > 10);
+            coverage.check(RelaxedHistory.Order.EXISTS).percentage(share -> share > 10);
+            coverage.check(RelaxedHistory.Order.NONE).percentage(share -> share > 10);
         });
     }
 
@@ -166,9 +169,9 @@ class LongCoresTest {
         return open;
     }
 
-    /** What was open then is needed if it is asked for, and only then, wherever a question begins. */
+    /** An operation that is open at a checkpoint is needed exactly when the query asks for it. */
     @Test
-    void what_ends_before_a_question_begins_may_be_needed() {
+    void operation_that_is_open_at_a_checkpoint_may_be_needed() {
         Recorder recorder = new Recorder();
         int added = recorder.invoke(0, null, "add", 1L, 0);
         for (int number = 0; number < 1_000; number++) {
@@ -180,21 +183,22 @@ class LongCoresTest {
         }
         recorder.complete(recorder.invoke(0, null, "read", null, 0), Outcome.OK, List.of(), 0);
         Prefix prefix = new Prefix(recorder.history().operations(), 2_003);
-        Relaxed<?> relaxed = new Relaxed<>(Models.named("set", null), prefix, 1, STEP_BUDGET, STEP_BUDGET);
+        RelaxedHistory<?> relaxed =
+                new RelaxedHistory<>(Models.named("set", null), prefix, 1, STEP_BUDGET, STEP_BUDGET);
         BitSet read = new BitSet();
         read.set(prefix.last());
         BitSet readAndAdded = (BitSet) read.clone();
         readAndAdded.set(0);
         for (int times = 0; times < 2; times++) {
-            assertThat(relaxed.order(read, STEP_BUDGET)).isEqualTo(Relaxed.Order.EXISTS);
-            assertThat(relaxed.order(readAndAdded, STEP_BUDGET)).isEqualTo(Relaxed.Order.NONE);
+            assertThat(relaxed.order(read, STEP_BUDGET)).isEqualTo(RelaxedHistory.Order.EXISTS);
+            assertThat(relaxed.order(readAndAdded, STEP_BUDGET)).isEqualTo(RelaxedHistory.Order.NONE);
         }
     }
 
-    /** Beside one who reads all of it, one who reads a text that ends in something else, or inside a piece. */
+    /** One client reads the whole string, and another reads one that ends in unwritten text or inside a piece. */
     @ParameterizedTest
     @CsvSource({"0;1;2;3;4;5;6;7;8;9;?, ?", "0;1;2;3;4;5;6;7;8;9;…, ……", "0;1;2;3;4, 4"})
-    void what_was_read_and_not_written_is_an_element(String read, String element) {
+    void text_that_was_read_but_not_written_is_an_element(String read, String element) {
         Recorder recorder = new Recorder();
         StringBuilder text = new StringBuilder();
         for (int number = 0; number < 10; number++) {
@@ -211,9 +215,9 @@ class LongCoresTest {
         assertThat(core.operations()).containsExactly(all.get(10));
     }
 
-    /** It is found looking at one key, of which a range shows less than it answered. */
+    /** The core is found in a projection onto one key, which hides part of the range read's result. */
     @Test
-    void the_operations_of_a_core_are_told_in_full() {
+    void core_shows_its_operations_without_projection() {
         Recorder recorder = new Recorder();
         Map<String, String> others = new TreeMap<>();
         for (int number = 0; number < 10; number++) {
@@ -230,9 +234,9 @@ class LongCoresTest {
         assertThat(core.operations()).containsExactly(all.get(5), all.get(10));
     }
 
-    /** A view has an order wherever the whole has one, so that what contradicts itself in a view does so in the whole. */
+    /** A projection has an order whenever the whole history does, so a contradiction in it is real. */
     @Property(tries = 3_000, seed = "815")
-    void what_an_object_allows_its_views_allow(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void projection_of_a_valid_history_is_valid(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         Random random = new Random(seed);
         String name = LongHistory.NAMES.get(random.nextInt(LongHistory.NAMES.size()));
         History history = LongHistory.play(name, random, 2 + random.nextInt(BRUTE_MAX - 1), 3);
@@ -269,9 +273,9 @@ class LongCoresTest {
         });
     }
 
-    /** The definition, in the whole and in the view, by trying everything. */
+    /** Checks the definition of a core by brute force, in the whole history and in the projection. */
     @Property(tries = 1_500, seed = "1508")
-    void small_ones_are_cores_by_brute_force(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void small_cores_are_confirmed_by_brute_force(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         Random random = new Random(seed);
         String name = LongHistory.NAMES.get(random.nextInt(LongHistory.NAMES.size()));
         History history = LongHistory.play(name, random, BRUTE_MAX, 3);
@@ -301,12 +305,15 @@ class LongCoresTest {
         for (int number = 0; number < whole.size(); number++) {
             needed.set(number, core.operations().contains(whole.operation(number)));
         }
-        assertThat(BruteCore.existsOrder(model, whole, needed)).isFalse();
+        assertThat(BruteForceCore.existsOrder(model, whole, needed)).isFalse();
     }
 
-    /** Demanding what ended up to some event changes nothing where nothing is relaxed, and where it is, what is asked. */
+    /**
+     * Requiring all completions up to some event changes nothing if no operation is relaxed, and restricts the query
+     * otherwise.
+     */
     @Property(tries = 1_000, seed = "1509")
-    void a_question_about_the_last_part_demands_the_first(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void query_about_the_last_part_requires_the_earlier_operations(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         Random random = new Random(seed);
         String name = LongHistory.NAMES.get(random.nextInt(LongHistory.NAMES.size()));
         History history = LongHistory.play(name, random, BRUTE_MAX, 3);
@@ -332,9 +339,10 @@ class LongCoresTest {
             needed.set(
                     number, prefix.isCompleted(number) && (early || number == prefix.last() || random.nextBoolean()));
         }
-        boolean exists = BruteCore.existsOrder(model, prefix, needed);
-        Relaxed.Order order = new Relaxed<>(model, prefix, since, STEP_BUDGET, STEP_BUDGET).order(needed, STEP_BUDGET);
-        assertThat(order).isEqualTo(exists ? Relaxed.Order.EXISTS : Relaxed.Order.NONE);
+        boolean exists = BruteForceCore.existsOrder(model, prefix, needed);
+        RelaxedHistory.Order order =
+                new RelaxedHistory<>(model, prefix, since, STEP_BUDGET, STEP_BUDGET).order(needed, STEP_BUDGET);
+        assertThat(order).isEqualTo(exists ? RelaxedHistory.Order.EXISTS : RelaxedHistory.Order.NONE);
         Statistics.collect(exists);
         Statistics.coverage(coverage -> coverage.check(true).percentage(share -> share > 10));
     }

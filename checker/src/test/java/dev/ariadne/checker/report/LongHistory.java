@@ -16,20 +16,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many operations on an object with much in its state. Each takes effect at some instant while it is open, some are never heard of
- * again, and near the end there is an answer or two as if an operation had been forgotten or its effect came late.
+ * Generates many operations on an object with a large state. Each takes effect at some instant while it is open, and
+ * some are indeterminate. Near the end, one or two responses look as if an operation had been lost or delayed.
  */
 final class LongHistory {
-    /** What the clients ask for, and a plain object that does it. */
+    /** A request generator and a sequential implementation of the object. */
     private interface Plain {
-        /** Function and argument. */
+        /** Returns a function and its argument. */
         List<@Nullable Object> ask(Random random, int number);
 
-        /** Does it, and answers. */
+        /** Applies a request and returns its response. */
         @Nullable
         Object answer(String function, @Nullable Object input, @Nullable Object key);
 
-        /** An answer that looks right and is not, if there is one. */
+        /** Returns a plausible but wrong response, if there is one. */
         default @Nullable Object wrong(Random random, @Nullable Object truth) {
             return truth;
         }
@@ -49,10 +49,10 @@ final class LongHistory {
             "counter",
             "mutex");
 
-    /** About how many operations are never heard of again, but at most a tenth. */
+    /** The approximate number of indeterminate operations, which is capped at a tenth of all. */
     private static final int LOST = 8;
 
-    /** Of so few, any may be wrong. */
+    /** In a history this short, any response may be wrong. */
     private static final int FEW = 20;
 
     private final Random random;
@@ -87,7 +87,7 @@ final class LongHistory {
         };
     }
 
-    /** About so many operations on the object called so, of as many clients. */
+    /** Generates about the given number of operations on the named object. */
     static History play(String name, Random random, int operations, int clients) {
         return new LongHistory(name, random).play(operations, clients);
     }
@@ -144,15 +144,15 @@ final class LongHistory {
         return recorder.history();
     }
 
-    /** Those whose answer is all there is to them, or half of it. */
+    /** The functions whose response carries all or part of their meaning. */
     private static final List<String> ANSWERS = List.of("read", "get", "range", "dequeue");
 
-    /** One that took nobody knows what, or nothing, makes queues too hard to judge. */
+    /** An indeterminate or empty dequeue makes a queue history too hard to check. */
     private static boolean takes(List<@Nullable Object> call) {
         return "dequeue".equals(call.get(0));
     }
 
-    /** The answer of an operation that did not happen. */
+    /** The response of an operation that had no effect. */
     private static final Object LIMP = "did not happen";
 
     private static final class Cells implements Plain {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A long history is read, judged and explained in as much memory for each operation as half a gigabyte has for a million of them. */
+/** Reads, checks and explains a long history in a heap that corresponds to 512 MB per million operations. */
 @Tag("live")
 class MemoryTest {
     private static final int OPERATIONS = 200_000;
@@ -53,10 +53,10 @@ class MemoryTest {
                 .redirectOutput(out.toFile())
                 .start();
         assertThat(process.waitFor()).as(Files.readString(out)).isZero();
-        assertThat(Files.readString(out)).contains("stale read", "core ---: 2 operations; relax any one");
+        assertThat(Files.readString(out)).contains("stale read", "core ---: 2 operations; without any one");
     }
 
-    /** Reads, judges and explains the file. */
+    /** Reads, checks and explains the file. */
     public static void main(String[] files) throws IOException {
         Model<?> model = Models.named("register", null);
         History history = JepsenReader.read(Path.of(files[0]), false);
@@ -70,7 +70,7 @@ class MemoryTest {
         System.out.flush();
     }
 
-    /** Clients that each write a value of their own or read the latest one at the end of the operation; the last read is stale. */
+    /** Each client writes a unique value, or reads the latest one at its completion. The last read is stale. */
     private static void write(String format, BufferedWriter lines) throws IOException {
         Random random = new Random(1);
         int[] writing = new int[CLIENTS];

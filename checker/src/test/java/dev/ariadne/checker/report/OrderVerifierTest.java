@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OrderVerifierTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
 
-    /** In order: a write, a read that overlaps it, a write that failed, one of unknown outcome, a read after all. */
+    /** A write, an overlapping read, a failed write, an indeterminate write, and a final read. */
     private static final List<Operation> OPERATIONS = Scripts.history("""
                     0 write 1
                     1 read
@@ -30,13 +30,13 @@ class OrderVerifierTest {
     private static final Operation LAST = OPERATIONS.get(4);
 
     @Test
-    void accepts_an_order_that_explains_all() {
+    void accepts_a_valid_order() {
         assertThat(objection(WRITE, READ, UNKNOWN, LAST)).isEmpty();
         assertThat(OrderVerifier.objection(REGISTER, List.of(), List.of())).isEmpty();
     }
 
     @Test
-    void an_unknown_operation_need_not_be_there() {
+    void indeterminate_operation_may_be_omitted() {
         List<Operation> operations = new ArrayList<>(OPERATIONS);
         operations.remove(LAST);
         assertThat(OrderVerifier.objection(REGISTER, operations, List.of(WRITE, READ)))
@@ -44,38 +44,40 @@ class OrderVerifierTest {
     }
 
     @Test
-    void objects_to_one_that_is_missing() {
+    void rejects_a_missing_operation() {
         assertThat(objection(WRITE, READ, UNKNOWN)).isEqualTo("process 0's read -> 7 (event 8) is missing");
     }
 
     @Test
-    void objects_to_one_that_is_there_twice() {
+    void rejects_a_duplicate_operation() {
         assertThat(objection(WRITE, READ, READ, UNKNOWN, LAST))
-                .isEqualTo("process 1's read -> 1 (event 1) is foreign, failed or there twice");
-        assertThat(objection(WRITE, READ, UNKNOWN, UNKNOWN, LAST)).contains("there twice");
+                .isEqualTo("process 1's read -> 1 (event 1) is not in the history, failed or occurs twice");
+        assertThat(objection(WRITE, READ, UNKNOWN, UNKNOWN, LAST)).contains("occurs twice");
     }
 
     @Test
-    void objects_to_one_that_failed() {
+    void rejects_a_failed_operation() {
         assertThat(objection(WRITE, READ, FAILED, UNKNOWN, LAST))
-                .contains("process 2's write 5 (event 4) is foreign, failed");
+                .contains("process 2's write 5 (event 4) is not in the history, failed");
     }
 
     @Test
-    void objects_to_one_that_is_not_of_the_history() {
+    void rejects_an_operation_from_another_history() {
         Operation other = Scripts.history("0 write 3; 0 ok 3").operations().get(0);
-        assertThat(objection(other, WRITE, READ, UNKNOWN, LAST)).contains("process 0's write 3 (event 0) is foreign");
+        assertThat(objection(other, WRITE, READ, UNKNOWN, LAST))
+                .contains("process 0's write 3 (event 0) is not in the history");
     }
 
     @Test
-    void objects_to_what_real_time_forbids() {
+    void rejects_a_real_time_violation() {
         assertThat(objection(UNKNOWN, WRITE, READ, LAST))
-                .isEqualTo("process 0's write 1 (event 0) comes after an operation that began when it had ended");
+                .isEqualTo(
+                        "process 0's write 1 (event 0) comes after an operation that was invoked after it completed");
     }
 
     /** The order violates real time between operations that are not neighbours. */
     @Test
-    void objects_to_what_real_time_forbids_at_a_distance() {
+    void rejects_a_real_time_violation_between_distant_operations() {
         List<Operation> operations = Scripts.history("""
                         0 write 1
                         1 write 2; 1 ok 2
@@ -88,9 +90,9 @@ class OrderVerifierTest {
     }
 
     @Test
-    void objects_to_what_the_model_forbids() {
+    void rejects_an_order_that_the_model_forbids() {
         assertThat(objection(READ, WRITE, UNKNOWN, LAST))
-                .isEqualTo("process 1's read -> 1 (event 1): it needs 1 and finds 0");
+                .isEqualTo("process 1's read -> 1 (event 1): it requires 1, but the value is 0");
     }
 
     private static String objection(Operation... order) {

@@ -40,7 +40,7 @@ class ReportTest {
             2 read; 2 ok 1
             """;
 
-    /** What a page must hold as text, whatever it would mean as markup, script or terminal control. */
+    /** Values that a page must show as text, although they are markup, script or terminal control sequences. */
     private static final List<String> HOSTILE = List.of(
             "</script><script>alert(1)</script>",
             "\"' onload=alert(1) '\"",
@@ -52,26 +52,26 @@ class ReportTest {
             "%s %n ${x} \\u003c");
 
     @Test
-    void the_text_says_what_it_is_shows_the_core_and_where_it_ends() {
+    void text_has_the_anomaly_the_core_and_the_failing_event() {
         assertThat(Scripts.report(REGISTER, STALE).text()).isEqualTo("""
-                        stale read: Process 2's read -> 1, begun at event 7, saw 1, although process 1's write 2 had ended before, at event 3; nothing could leave 1 in between.
+                        stale read: Process 2's read -> 1, invoked at event 7, saw 1, although process 1's write 2 had completed at event 3. No operation can have written 1 in between.
 
                           process 0  |.write 1.|
                           process 1              |-write 2-|
                           process 2                          |-read -> 1-|!
                           event      0         1 2         3 7           8
 
-                        core ---: 2 operations; relax any one of them and there is an order; rechecked by brute force
-                        others ...: not in the core, but part of the story
+                        core ---: 2 operations; without any one of them, a valid order exists; rechecked by brute force
+                        others ...: related operations that are not in the core
                         first impossible completion: event 8, process 2's read -> 1
-                          it needs 1 and finds 2
-                          it needs 1 and finds 3
+                          it requires 1, but the value is 2
+                          it requires 1, but the value is 3
                         """);
     }
 
-    /** Its operation of unknown outcome may still happen, beside what it does next. */
+    /** The indeterminate operation stays open while the process continues. */
     @Test
-    void a_process_that_went_on_after_a_lost_answer_has_a_row_for_each() {
+    void process_gets_a_new_row_after_an_indeterminate_operation() {
         assertThat(Scripts.report(REGISTER, """
                         0 write 1; 0 info
                         0 read; 0 ok 1
@@ -85,7 +85,7 @@ class ReportTest {
     }
 
     @Test
-    void there_is_no_text_where_nothing_is_wrong() {
+    void text_is_empty_without_a_violation() {
         Report report = Scripts.report(REGISTER, "0 write 1; 0 ok 1");
         assertThat(report.text()).isEmpty();
         assertThat(report.html()).contains("<h1>Linearizable</h1>");
@@ -94,7 +94,7 @@ class ReportTest {
     }
 
     @Test
-    void a_verdict_that_is_not_known_has_a_page() {
+    void unknown_verdict_has_a_page() {
         History history = Scripts.history(STALE);
         Verdict verdict = LinearizabilityChecker.check(new WingGongLowe(), REGISTER, history, Limits.steps(2));
         Report report = Report.of("script", "a model", REGISTER, history, verdict);
@@ -103,7 +103,7 @@ class ReportTest {
     }
 
     @Test
-    void the_page_tells_core_states_orders_and_history_in_this_order() {
+    void page_shows_core_states_orders_and_history_in_this_order() {
         String page = Scripts.report(REGISTER, STALE).html();
         assertThat(page)
                 .containsSubsequence(
@@ -112,9 +112,9 @@ class ReportTest {
                         "<svg",
                         "</svg>",
                         "<h2>Possible states</h2>",
-                        "<em>none</em><small>it needs 1 and finds 2</small>",
-                        "<h2>Every order, as far as it goes</h2>",
-                        "✕ read → 1: it needs 1 and finds 2",
+                        "<em>none</em><small>it requires 1, but the value is 2</small>",
+                        "<h2>Partial orders</h2>",
+                        "✕ read → 1: it requires 1, but the value is 2",
                         "<h2>The whole history</h2>",
                         "<script type=\"application/json\" id=\"data\">");
         assertThat(page).contains("prefers-color-scheme: dark");
@@ -131,11 +131,11 @@ class ReportTest {
                 1 ok 1
                 0 ok 1
                 """).html();
-        assertThat(page).contains("\"order\":[0,1]", "Each mark below");
+        assertThat(page).contains("\"order\":[0,1]", "The marks below");
     }
 
     @Test
-    void a_wrong_verdict_is_refused() {
+    void wrong_verdict_is_rejected() {
         History history = Scripts.history("0 write 1; 0 ok 1; 1 read; 1 ok 1");
         List<Operation> backwards = Lists.reverse(history.operations());
         for (ObjectVerdict wrong :
@@ -149,7 +149,7 @@ class ReportTest {
     }
 
     @Test
-    void objects_that_fail_come_first_and_others_are_told() {
+    void failing_objects_come_first_and_the_others_are_listed() {
         Model<?> store = Models.keyValue();
         History history = JepsenReader.parse("test", """
                 {:process 0, :type :invoke, :f :put, :value ["good" "1"]}
@@ -185,7 +185,7 @@ class ReportTest {
     }
 
     @Test
-    void hostile_values_stay_values() throws Exception {
+    void hostile_values_are_escaped() throws Exception {
         Recorder recorder = new Recorder();
         for (String value : HOSTILE) {
             int write = recorder.invoke(0, value, "put", value, Moment.NO_TIME);
@@ -232,9 +232,9 @@ class ReportTest {
         assertThat(report.json().length()).isLessThan(100_000);
     }
 
-    /** A cut in the middle of a long history, or at its end, would leave the reader without what the page is about. */
+    /** Truncating a long history must not remove the operations that the page explains. */
     @Test
-    void of_too_many_operations_those_that_explain_the_verdict_are_drawn() {
+    void truncated_timeline_keeps_the_operations_that_explain_the_verdict() {
         String script = "0 write 1; 0 ok 1\n" + "1 write 2; 1 ok 2\n".repeat(100) + "2 read; 2 ok 1\n"
                 + "1 write 2; 1 ok 2\n".repeat(100);
         Map<String, Object> drawn = new ReportData(Scripts.report(REGISTER, script)).timeline(20);

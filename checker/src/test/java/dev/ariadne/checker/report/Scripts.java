@@ -13,7 +13,10 @@ import dev.ariadne.checker.search.Verdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Histories as a line for each event: {@code 0 write 1} invokes, {@code 0 ok 1}, {@code 0 fail} and {@code 0 info} complete. */
+/**
+ * Parses histories with one line per event. {@code 0 write 1} is an invocation, and {@code 0 ok 1}, {@code 0 fail} and
+ * {@code 0 info} are completions.
+ */
 final class Scripts {
     private Scripts() {}
 

@@ -29,19 +29,19 @@ import net.jqwik.api.statistics.Statistics;
 class AgainstBruteForceTest {
     private static final long STEP_BUDGET = 100_000;
 
-    /** Their hashes are equal, and so are those of all cells that hold them. */
+    /** These values have equal hashes, and so do the cells that hold them. */
     private static final List<String> VALUES = List.of("Aa", "BB", "C#");
 
     private static final List<Engine> ENGINES =
             List.of(new AutoEngine(), new FrontierEngine(), new WingGongLowe(), Knossos.linear(), Knossos.wgl());
 
     @Property(tries = 4_000, seed = "7193")
-    void a_cas_register_is_judged_as_by_brute_force(@ForAll("registerHistories") Padded padded) {
+    void cas_register_verdict_matches_brute_force(@ForAll("registerHistories") Padded padded) {
         judgedAsByBruteForce(Models.casRegister(null), padded);
     }
 
     @Property(tries = 4_000, seed = "3917")
-    void a_key_value_store_is_judged_as_by_brute_force(@ForAll("storeHistories") Padded padded) {
+    void key_value_verdict_matches_brute_force(@ForAll("storeHistories") Padded padded) {
         judgedAsByBruteForce(Models.keyValue(), padded);
     }
 
@@ -77,7 +77,7 @@ class AgainstBruteForceTest {
                 random -> new Clients(random, List.of("get", "put", "delete", "cas"), true).padded());
     }
 
-    /** A small history after so many operations, one after another, that leave everything as it was at first. */
+    /** A small history preceded by sequential operations that restore the initial state. */
     private record Padded(int padding, History history) {
         History withoutPadding() {
             List<Operation> operations = history.operations();
@@ -85,7 +85,10 @@ class AgainstBruteForceTest {
         }
     }
 
-    /** A few clients of a store that applies operations when they complete, and now and then answers or forgets at random. */
+    /**
+     * A few clients of a store that applies operations at their completion, and sometimes responds at random or loses a
+     * write.
+     */
     private static final class Clients {
         private static final int PROCESSES = 3;
 
@@ -158,7 +161,7 @@ class AgainstBruteForceTest {
             }
         }
 
-        /** Does what is asked, and answers as it should, mostly. */
+        /** Applies a request, and usually returns the correct response. */
         private Object apply(int mine) {
             Object key = keys.get(mine);
             Object before = store.get(key);

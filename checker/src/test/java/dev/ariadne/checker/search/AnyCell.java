@@ -6,8 +6,8 @@ import dev.ariadne.checker.model.CellModel;
 import java.util.List;
 
 /**
- * A cell on which operations are all that they can be: {@code access [requires refuses leaves]}, a nil for none of it. For what the
- * models that people use have no operation for, and a model of somebody else's may.
+ * A cell with the fully general operation {@code access [requires refuses leaves]}, where each part may be nil. It
+ * covers combinations that the built-in models lack but a user's model may have.
  */
 final class AnyCell implements CellModel {
     @Override

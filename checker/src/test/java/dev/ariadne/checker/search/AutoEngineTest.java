@@ -21,7 +21,7 @@ class AutoEngineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 4_000, 16_000})
-    void what_one_search_finds_easy_costs_no_turn_of_the_other(int operations) {
+    void easy_history_is_decided_in_the_first_turn(int operations) {
         List<Operation> history = writesOfFewValues(operations);
         ObjectVerdict alone = new FrontierEngine().check(REGISTER, history, LIMITS);
         ObjectVerdict auto = new AutoEngine().check(REGISTER, history, LIMITS);
@@ -31,11 +31,11 @@ class AutoEngineTest {
 
     @ParameterizedTest
     @CsvSource({"10, 1000000, 20000", "1000, 1000000, 50000", "1000000, 1000000, 250000", "1000000, 1000, 20000"})
-    void the_first_turn_is_as_long_as_the_history_but_leaves_most_to_the_others(int operations, long all, long first) {
+    void first_turn_grows_with_the_history_but_leaves_most_of_the_budget(int operations, long all, long first) {
         assertThat(AutoEngine.stepsAtFirst(operations, Limits.steps(all))).isEqualTo(first);
     }
 
-    /** Each takes effect at some instant of its own. */
+    /** Each operation takes effect at a random instant. */
     private static List<Operation> writesOfFewValues(int operations) {
         Random random = new Random(1);
         Recorder recorder = new Recorder();

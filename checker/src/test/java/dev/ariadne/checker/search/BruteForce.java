@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The definition of linearizability, read aloud: tries every order of every choice of operations, all objects together. The
- * reference for small histories.
+ * The reference for small histories. It follows the definition of linearizability directly, and tries every order of
+ * every selection of operations on all objects together.
  */
 final class BruteForce {
     private final Model<Object> model;
 
-    /** Those that did not fail. */
+    /** The operations that did not fail. */
     private final List<Operation> operations;
 
-    @SuppressWarnings("unchecked") // the model's states go nowhere but back to it
+    @SuppressWarnings("unchecked") // the model's states are only passed back to the model
     BruteForce(Model<?> model, History history) {
         this.model = (Model<Object>) model;
         this.operations = history.operations().stream()
@@ -32,7 +32,7 @@ final class BruteForce {
         return firstFailingEvent().isEmpty();
     }
 
-    /** The first completion up to which no order explains the history. */
+    /** Returns the first completion that no order explains. */
     OptionalInt firstFailingEvent() {
         return operations.stream()
                 .filter(Operation::ok)
@@ -43,8 +43,8 @@ final class BruteForce {
     }
 
     /**
-     * Whether {@code order}, which led to {@code states}, can be continued to contain all that completed by {@code event}, with
-     * or without what was only invoked by then.
+     * Returns whether {@code order}, which led to {@code states}, can be extended with all operations that completed by
+     * {@code event} and any that were open then.
      */
     private boolean existsOrder(int event, List<Operation> order, Map<Object, Object> states) {
         if (operations.stream().allMatch(each -> each.deadline() > event || order.contains(each))) {

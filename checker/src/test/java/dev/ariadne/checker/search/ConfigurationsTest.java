@@ -12,7 +12,7 @@ class ConfigurationsTest {
     private static final int MANY = 5_000;
 
     @Test
-    void what_differs_in_anything_is_another_configuration() {
+    void any_difference_makes_a_distinct_configuration() {
         VisitedConfigurations visited = new VisitedConfigurations(2);
         for (boolean first : List.of(true, false)) {
             for (int i = 0; i < MANY; i++) {
@@ -25,7 +25,7 @@ class ConfigurationsTest {
     }
 
     @Test
-    void rows_are_told_apart_by_masks_and_state() {
+    void rows_are_distinguished_by_masks_and_state() {
         Configurations rows = new Configurations(2, false);
         for (boolean first : List.of(true, false)) {
             for (int i = 0; i < MANY; i++) {
@@ -37,7 +37,10 @@ class ConfigurationsTest {
         assertThat(rows.live).isEqualTo(3 * MANY);
     }
 
-    /** All pairs of some operations: none is part of another. Then all single ones, which make every pair superfluous. */
+    /**
+     * Adds all pairs of operations, of which none dominates another, and then all single operations, which dominate
+     * every pair.
+     */
     @Test
     void only_minimal_rows_stay() {
         for (int operations : List.of(4, 9)) {

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Named;
 
-/** The engines that tests hold to the same answers. */
+/** The engines that must give the same answers in tests. */
 final class Engines {
     private Engines() {}
 
@@ -16,7 +16,7 @@ final class Engines {
                 Named.of("frontier without patience", new FrontierEngine(EnumSet.allOf(Reduction.class), 0)),
                 Named.of(
                         "frontier without dives",
-                        new FrontierEngine(EnumSet.allOf(Reduction.class), FrontierEngine.NO_DIVE)),
+                        new FrontierEngine(EnumSet.allOf(Reduction.class), FrontierEngine.NO_SINGLE_PATH)),
                 Named.of("wgl", new WingGongLowe()),
                 Named.of("auto", new AutoEngine()));
     }

@@ -29,58 +29,58 @@ class FastPathsTest {
     private static final Model<?> TEXT = Models.named("append-kv", null);
     private static final Limits LIMITS = Limits.steps(1_000).withOrder();
 
-    /** An object and what its clients improvised. */
-    record Sample(Model<?> model, ImprovisedHistory history) {
+    /** A model and a generated history for it. */
+    record Sample(Model<?> model, GeneratedHistory history) {
         static Sample register(long seed, int repeats) {
-            ImprovisedHistory history = new ImprovisedHistory.OfRegister(new Random(seed), repeats, false);
+            GeneratedHistory history = new GeneratedHistory.OfRegister(new Random(seed), repeats, false);
             return new Sample(Models.named("register", 0L), history);
         }
 
         static Sample casRegister(long seed, int repeats) {
-            ImprovisedHistory history = new ImprovisedHistory.OfRegister(new Random(seed), repeats, true);
+            GeneratedHistory history = new GeneratedHistory.OfRegister(new Random(seed), repeats, true);
             return new Sample(Models.casRegister(0L), history);
         }
 
         static Sample key(long seed, int repeats) {
-            return new Sample(Models.keyValue(), new ImprovisedHistory.OfKey(new Random(seed), repeats));
+            return new Sample(Models.keyValue(), new GeneratedHistory.OfKey(new Random(seed), repeats));
         }
 
         static Sample text(long seed, int repeats) {
             String initial = seed % 2 == 0 ? "" : "é";
-            ImprovisedHistory history = new ImprovisedHistory.OfText(new Random(seed), repeats, initial);
+            GeneratedHistory history = new GeneratedHistory.OfText(new Random(seed), repeats, initial);
             return new Sample(Models.named("append-kv", initial), history);
         }
 
         static Sample fifoQueue(long seed, int repeats) {
-            ImprovisedHistory history = new ImprovisedHistory.OfQueue(new Random(seed), repeats, true);
+            GeneratedHistory history = new GeneratedHistory.OfQueue(new Random(seed), repeats, true);
             return new Sample(Models.named("fifo-queue", null), history);
         }
 
         static Sample unorderedQueue(long seed, int repeats) {
-            ImprovisedHistory history = new ImprovisedHistory.OfQueue(new Random(seed), repeats, false);
+            GeneratedHistory history = new GeneratedHistory.OfQueue(new Random(seed), repeats, false);
             return new Sample(Models.named("unordered-queue", null), history);
         }
 
-        /** One whose clients may find nothing. */
+        /** A queue whose dequeues may find it empty. */
         static Sample emptyQueue(long seed, boolean ordered) {
-            ImprovisedHistory history = new ImprovisedHistory.OfQueue(new Random(seed), 0, ordered, true);
+            GeneratedHistory history = new GeneratedHistory.OfQueue(new Random(seed), 0, ordered, true);
             return new Sample(Models.named(ordered ? "fifo-queue" : "unordered-queue", null), history);
         }
 
         static Sample set(long seed, int repeats) {
             List<Object> initial = seed % 4 == 0 ? Arrays.asList(-1L, 0L) : new ArrayList<>();
-            ImprovisedHistory history = new ImprovisedHistory.OfSet(new Random(seed), repeats, initial);
+            GeneratedHistory history = new GeneratedHistory.OfSet(new Random(seed), repeats, initial);
             return new Sample(Models.named("set", initial), history);
         }
 
         static Sample counter(long seed) {
-            return new Sample(Models.named("counter", 0L), new ImprovisedHistory.OfCounter(new Random(seed)));
+            return new Sample(Models.named("counter", 0L), new GeneratedHistory.OfCounter(new Random(seed)));
         }
 
-        /** One that only goes up, or only down. */
+        /** A counter that only increases or only decreases. */
         static Sample oneWayCounter(long seed) {
             int least = seed % 2 == 0 ? 0 : -6;
-            return new Sample(Models.named("counter", 0L), new ImprovisedHistory.OfCounter(new Random(seed), least));
+            return new Sample(Models.named("counter", 0L), new GeneratedHistory.OfCounter(new Random(seed), least));
         }
 
         static Sample any(long seed, int repeats) {
@@ -95,7 +95,7 @@ class FastPathsTest {
             };
         }
 
-        /** Whether there is an order, if the fast paths can tell, which brute force then confirms. */
+        /** Returns the fast paths' verdict, if they have one, after confirming it by brute force. */
         Optional<Boolean> judge() {
             History played = history.play();
             Optional<ObjectVerdict> found = verdict(model, played.operations());
@@ -111,7 +111,7 @@ class FastPathsTest {
             return found.map(ObjectVerdict::isLinearizable);
         }
 
-        /** The same as part of a history with many more objects. */
+        /** Spreads the events out, as in a history with many more objects. */
         private static List<Operation> amongOthers(History history) {
             return history.operations().stream()
                     .map(each -> new Operation(
@@ -136,47 +136,47 @@ class FastPathsTest {
     }
 
     @Property(tries = 2_000, seed = "7193")
-    void a_register_of_unique_values_is_judged_as_by_brute_force(@ForAll long seed) {
+    void register_with_unique_values_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.register(seed, 0));
     }
 
     @Property(tries = 2_000, seed = "3917")
-    void a_cas_register_of_unique_values_is_judged_as_by_brute_force(@ForAll long seed) {
+    void cas_register_with_unique_values_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.casRegister(seed, 0));
     }
 
     @Property(tries = 2_000, seed = "1793")
-    void a_text_of_unique_pieces_is_judged_as_by_brute_force(@ForAll long seed) {
+    void string_of_unique_pieces_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.text(seed, 0));
     }
 
     @Property(tries = 2_000, seed = "7931")
-    void a_queue_of_unique_elements_is_judged_as_by_brute_force(@ForAll long seed) {
+    void queue_of_unique_elements_matches_brute_force(@ForAll long seed) {
         isLeftOrJudged(Sample.fifoQueue(seed, 0));
     }
 
     @Property(tries = 2_000, seed = "1937")
-    void an_unordered_queue_of_unique_elements_is_judged_as_by_brute_force(@ForAll long seed) {
+    void unordered_queue_of_unique_elements_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.unorderedQueue(seed, 0));
     }
 
     @Property(tries = 4_000, seed = "7139")
-    void a_queue_that_may_be_found_empty_is_judged_as_by_brute_force(@ForAll long seed) {
+    void queue_with_empty_dequeues_matches_brute_force(@ForAll long seed) {
         isLeftOrJudged(Sample.emptyQueue(seed, true));
     }
 
     @Property(tries = 4_000, seed = "3179")
-    void an_unordered_queue_that_may_be_found_empty_is_judged_as_by_brute_force(@ForAll long seed) {
+    void unordered_queue_with_empty_dequeues_matches_brute_force(@ForAll long seed) {
         isLeftOrJudged(Sample.emptyQueue(seed, false));
     }
 
     @Property(tries = 2_000, seed = "3719")
-    void a_set_that_grows_by_unique_elements_is_judged_as_by_brute_force(@ForAll long seed) {
+    void grow_only_set_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.set(seed, 0));
     }
 
     @Property(tries = 4_000, seed = "7319")
-    void a_set_from_which_elements_are_removed_is_judged_as_by_brute_force(@ForAll long seed) {
+    void set_with_removals_matches_brute_force(@ForAll long seed) {
         Sample sample = Sample.set(seed, 2);
         History played = sample.history.play();
         ObjectVerdict verdict = new SetReads().check(sample.model, played.operations(), Limits.steps(100_000));
@@ -187,17 +187,17 @@ class FastPathsTest {
     }
 
     @Property(tries = 4_000, seed = "1397")
-    void a_counter_that_goes_one_way_is_judged_as_by_brute_force(@ForAll long seed) {
+    void monotonic_counter_matches_brute_force(@ForAll long seed) {
         isJudged(Sample.oneWayCounter(seed));
     }
 
     @Property(tries = 4_000, seed = "9371")
-    void what_repeats_values_is_left_to_others_or_judged_as_by_brute_force(@ForAll long seed) {
+    void history_with_repeated_values_is_declined_or_matches_brute_force(@ForAll long seed) {
         Sample.any(seed, 5).judge();
     }
 
     @Test
-    void a_piece_keeps_its_real_time_when_it_turns_out_to_belong_to_a_text() {
+    void piece_keeps_its_real_time_constraints_when_it_joins_a_chain() {
         Script script = new Script(TEXT);
         script.asks(1, "put", "a").asks(2, "get", null).asks(3, "append", "t");
         script.asks(4, "put", "c").hears(4, null).hears(3, null);
@@ -208,7 +208,7 @@ class FastPathsTest {
     }
 
     @Test
-    void of_two_texts_that_pieces_of_another_must_precede_the_earlier_counts() {
+    void chain_keeps_the_earlier_of_two_covering_chains() {
         Script script = new Script(TEXT);
         script.asks(1, "put", "a").asks(2, "get", null).asks(3, "append", "t").asks(5, "append", "u");
         script.asks(4, "put", "c").hears(4, null).hears(5, null).asks(6, "get", null);
@@ -225,7 +225,7 @@ class FastPathsTest {
     }
 
     @Test
-    void an_element_that_two_take_at_the_same_time_is_left_to_others() {
+    void concurrent_dequeues_of_one_element_are_declined() {
         Script script = new Script(Models.named("fifo-queue", null));
         script.asks(1, "enqueue", "a").hears(1, null).asks(1, "enqueue", "b").hears(1, null);
         script.asks(2, "dequeue", null).asks(1, "dequeue", null).hears(1, "b");
@@ -233,7 +233,7 @@ class FastPathsTest {
         assertThat(script.judge()).isEmpty();
     }
 
-    /** What clients ask and hear, event by event. */
+    /** Builds a history event by event. */
     private static final class Script {
         private final Model<?> model;
         private final Recorder recorder = new Recorder();
@@ -260,7 +260,7 @@ class FastPathsTest {
             return events - 1;
         }
 
-        /** By the fast paths, after a look at brute force; nothing if they leave it to others. */
+        /** Returns the fast paths' verdict after comparing it with brute force, or empty if no fast path applies. */
         Optional<ObjectVerdict> judge() {
             History history = recorder.history();
             Optional<ObjectVerdict> verdict = FastPathsTest.verdict(model, history.operations());
@@ -302,7 +302,7 @@ class FastPathsTest {
         return Optional.empty();
     }
 
-    /** Holds that the model and real time allow {@code order}, and that all is in it that has to be. */
+    /** Asserts that the model and real time allow {@code order}, and that it contains every successful operation. */
     private static <S> void assertAnOrder(Model<S> model, List<Operation> operations, List<Operation> order) {
         S state = model.initial();
         int latest = -1;

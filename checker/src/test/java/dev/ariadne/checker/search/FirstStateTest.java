@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Objects that were in use before they were recorded: there is an order from the state that is chosen if there is one from any. */
+/** Tests that the chosen initial state allows an order whenever any initial state does. */
 class FirstStateTest {
-    /** What may be asked of an object, what it may answer, and in which states it may have been. */
+    /** An object's possible requests, responses and initial states. */
     @SuppressWarnings("ImmutableEnumChecker") // all lists are made by List.of
     private enum Kind {
         REGISTER("register", List.of("read", "write"), List.of(1L, 2L, 3L), List.of(1L, 2L, 3L, 4L)),
@@ -61,7 +61,7 @@ class FirstStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void there_is_an_order_if_there_is_one_from_any_state(Kind kind) {
+    void chosen_state_allows_an_order_if_any_state_does(Kind kind) {
         int linearizable = 0;
         for (int seed = 0; seed < 2_000; seed++) {
             History history = random(kind, new Random(seed));
@@ -99,7 +99,7 @@ class FirstStateTest {
     }
 
     @Test
-    void what_is_removed_may_have_been_there_or_not() {
+    void removed_element_has_an_ambiguous_initial_state() {
         Recorder recorder = new Recorder();
         recorder.complete(recorder.invoke(0, null, "read", null, 0), Outcome.OK, Set.of(1L), 0);
         recorder.complete(recorder.invoke(0, null, "remove", 1L, 0), Outcome.OK, null, 0);

@@ -31,23 +31,23 @@ class FrontierTest {
 
     private final Recorder recorder = new Recorder();
 
-    // ---- what is blurred
+    // ---- blurring
 
     @Property(tries = 3_000, seed = "20172")
-    void whatever_is_blurred_there_is_a_way_if_there_is_one(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void blurring_never_loses_a_valid_order(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         boolean linearizable = isWayWhateverIsBlurred(seed, seed % 3 == 0 ? 40 : 10);
         Statistics.collect(linearizable);
         Statistics.coverage(coverage -> coverage.check(true).percentage(share -> share > 80));
     }
 
-    /** These few of many thousands need what has answered and is neither used nor owed. */
+    /** These rare seeds need a successful operation that is neither used nor owed. */
     @ParameterizedTest
     @ValueSource(longs = {3954, 5221, 6035, 9913, 16911, 35513, 81681, 154516})
-    void there_is_a_way_where_what_has_answered_may_still_happen(long seed) {
+    void blurring_allows_a_successful_operation_that_is_neither_used_nor_owed(long seed) {
         assertThat(isWayWhateverIsBlurred(seed, 10)).isTrue();
     }
 
-    /** From each completion on, without knowledge of what was before, and with knowledge that is blurred for some events or all. */
+    /** Restarts at each completion without knowledge of the past, and with blurring for some or all events. */
     private static boolean isWayWhateverIsBlurred(long seed, int operationsMax) {
         RandomHistory.Kind kind = seed % 2 == 0 ? RandomHistory.Kind.ANY_CELL : RandomHistory.Kind.KEY_VALUE;
         RandomHistory random = new RandomHistory(seed, kind, operationsMax);
@@ -86,10 +86,10 @@ class FrontierTest {
         return new Frontier(problem, ALL, Columns.NEVER, PLENTY.steps(), null);
     }
 
-    // ---- what it costs, in steps
+    // ---- step counts
 
     @Test
-    void the_cost_of_unique_values_grows_with_the_length_alone() {
+    void cost_of_unique_values_depends_only_on_the_length() {
         for (int clients : List.of(3, 10, 30)) {
             List<Operation> operations = registers(5_000, clients, 5_000, 0);
             ObjectVerdict verdict = new FrontierEngine().check(REGISTER, operations, PLENTY);
@@ -99,16 +99,16 @@ class FrontierTest {
     }
 
     @Test
-    void a_hundred_lost_writes_of_few_values_do_not_explode() {
+    void a_hundred_indeterminate_writes_of_few_values_stay_cheap() {
         List<Operation> operations = registers(3_000, 8, 5, 100);
         ObjectVerdict verdict = new FrontierEngine().check(REGISTER, operations, PLENTY);
         assertThat(verdict.answer()).isEqualTo(Answer.LINEARIZABLE);
         assertThat(verdict.steps()).isLessThan(60L * operations.size());
     }
 
-    /** Each time the search looks less far ahead it finds the next value that should not have been left. */
+    /** Each shorter horizon reveals another value that should not have been overwritten. */
     @Test
-    void values_read_in_the_opposite_order_are_wrong_from_the_second_on() {
+    void values_read_in_reverse_order_fail_at_the_second_read() {
         for (long value = 1; value <= 30; value++) {
             write(value);
         }
@@ -124,9 +124,12 @@ class FrontierTest {
         }
     }
 
-    /** The compare-and-set, as the last read shows, finds the second of two writes of its value; the first is overwritten before that. */
+    /**
+     * The last read shows that the compare-and-set found the second write of its value. The first write was overwritten
+     * earlier.
+     */
     @Test
-    void a_value_that_is_needed_may_be_left_if_it_is_written_again_in_time() {
+    void needed_value_may_be_overwritten_if_it_is_rewritten_in_time() {
         write(1);
         int swap = recorder.invoke(1, null, "cas", List.of(1L, 2L), 0);
         write(3);
@@ -143,9 +146,9 @@ class FrontierTest {
         }
     }
 
-    /** No more of them are needed than there are reads; the others would fill the memory. */
+    /** The search needs no more of them than there are reads. The rest would exhaust memory. */
     @Test
-    void of_very_many_lost_writes_only_as_many_count_as_are_looked_for() {
+    void indeterminate_writes_are_limited_to_the_number_of_their_readers() {
         for (long each = 0; each < 50_000; each++) {
             recorder.invoke(each, null, "write", each % 3, 0);
         }
@@ -159,9 +162,11 @@ class FrontierTest {
         }
     }
 
-    /** The value needed last is the first one: the search fails at once, and has to find out that it may go on until then. */
+    /**
+     * The last read needs the first value, so the search fails immediately and must then find the true failing event.
+     */
     @Test
-    void a_value_read_long_after_it_was_overwritten_is_wrong_then_and_not_before() {
+    void very_stale_read_fails_at_its_own_completion() {
         write(7);
         for (long value = 100; value < 300; value++) {
             write(value);
@@ -170,7 +175,7 @@ class FrontierTest {
         read(7L);
         for (long value = 300; value < 400; value++) {
             write(value);
-            read(value - 1); // later, and wrong as well
+            read(value - 1); // a later violation
         }
         int event = 2 + 200 * 4 + 1;
         for (Named<Engine> engine : Engines.java()) {
@@ -182,11 +187,11 @@ class FrontierTest {
     }
 
     /**
-     * The first write has to happen, cannot just before the third, which refuses what it leaves, and can before the second, which
-     * nobody else would miss.
+     * The first write must take effect. It cannot directly precede the third, which refuses its value, but it can
+     * precede the second, which no other operation needs.
      */
     @Test
-    void a_write_is_tried_that_hides_what_another_refuses() {
+    void write_is_tried_if_it_hides_a_refused_value() {
         int left = access(null, null, 1L);
         int hiding = access(null, null, 2L);
         int refusing = access(null, 1L, 3L);
@@ -206,7 +211,7 @@ class FrontierTest {
     }
 
     @Test
-    void more_places_than_a_word_has_bits() {
+    void supports_more_slots_than_a_word_has_bits() {
         List<Integer> open = new ArrayList<>();
         for (long value = 1; value <= 200; value++) {
             open.add(recorder.invoke(value, null, "write", value, 0));
@@ -273,7 +278,7 @@ class FrontierTest {
     }
 
     @Test
-    void what_an_engine_throws_on_a_thread_comes_through() {
+    void exception_of_an_engine_on_another_thread_propagates() {
         Engine broken = new Engine() {
             @Override
             public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
@@ -287,7 +292,7 @@ class FrontierTest {
                 .hasMessage("not for k0");
     }
 
-    /** So many keys, of which the twelfth and a later one lose a write. */
+    /** Generates {@code count} keys, of which the twelfth and a later one lose a write. */
     private History keys(int count) {
         for (int key = 0; key < count; key++) {
             for (int value = 0; value < 20; value++) {
@@ -310,7 +315,7 @@ class FrontierTest {
         recorder.complete(recorder.invoke(1, null, "read", null, 0), Outcome.OK, value, 0);
     }
 
-    /** Clients of a register, of whom one loses its answer now and then. */
+    /** Generates clients of a register, with occasional indeterminate operations. */
     private static List<Operation> registers(int operations, int clients, int values, int lost) {
         Random random = new Random(1);
         Recorder recorder = new Recorder();

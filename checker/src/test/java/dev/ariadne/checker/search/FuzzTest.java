@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 
 /**
- * All models and all engines against brute force. {@code -Dfuzz.histories=1000000} plays that many small histories, and one in 49
- * through the engines in Clojure as well.
+ * Compares all engines with brute force on all models. {@code -Dfuzz.histories=1000000} checks that many small
+ * histories, and also sends one in 49 through the Clojure engines.
  */
 class FuzzTest {
     private static final int HISTORIES = Integer.getInteger("fuzz.histories", 4_000);
@@ -23,7 +23,7 @@ class FuzzTest {
     private record Played(Model<?> model, History history) {}
 
     @Test
-    void all_engines_say_what_brute_force_says() {
+    void all_engines_match_brute_force() {
         Map<String, Integer> verdicts = new TreeMap<>();
         for (int seed = 0; seed < HISTORIES; seed++) {
             Played played = play(seed);
@@ -48,7 +48,7 @@ class FuzzTest {
         }
     }
 
-    /** Half of one kind of improvisation and half of the other, which know different models. */
+    /** Alternates between the two generators, which cover different models. */
     private static Played play(int seed) {
         if (seed % 2 == 0) {
             RandomHistory random = new RandomHistory(seed, 8);

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The exact event is for {@link RandomHistoriesTest}; here is what is particular. */
+/** Tests special cases. {@link RandomHistoriesTest} checks the exact failing event. */
 class OnlineCheckerTest {
     private final Model<?> store = Models.keyValue();
     private final Recorder recorder = new Recorder();
     private final OnlineChecker checker = new OnlineChecker(store, 1_000_000);
 
     @Test
-    void the_alarm_comes_with_the_event_and_stays() {
+    void violation_is_reported_at_its_event_and_is_final() {
         end(begin("a", "put", "1"), Outcome.OK, null);
         int late = begin("a", "put", "2");
         int read = begin("a", "get", null);
@@ -35,9 +35,9 @@ class OnlineCheckerTest {
         assertThat(end(begin("b", "put", "3"), Outcome.OK, null)).isEqualTo(Answer.NOT_LINEARIZABLE);
     }
 
-    /** The value could come from it until it is known to have failed. The check afterwards finds fault with the read. */
+    /** The write can explain the value until it is known to have failed. An offline check blames the read. */
     @Test
-    void a_failure_takes_an_explanation_away() {
+    void failure_of_a_write_removes_an_explanation() {
         int write = begin("a", "put", "1");
         assertThat(end(begin("a", "get", null), Outcome.OK, "1")).isEqualTo(Answer.LINEARIZABLE);
         assertThat(end(write, Outcome.FAIL, null)).isEqualTo(Answer.NOT_LINEARIZABLE);
@@ -46,9 +46,9 @@ class OnlineCheckerTest {
                 .hasValue(2);
     }
 
-    /** It was taken for one that swaps; that it did not is only possible before the write it was thought to follow. */
+    /** The operation was assumed to swap. Its miss is possible only before the write that it was assumed to follow. */
     @Test
-    void an_answer_may_be_another_one_than_expected() {
+    void response_may_contradict_the_assumed_outcome() {
         end(begin("a", "put", "1"), Outcome.OK, null);
         int swap = begin("a", "cas", Arrays.asList("2", "3"));
         end(begin("a", "put", "2"), Outcome.OK, null);
@@ -58,7 +58,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void what_a_swap_replaced_is_not_read_again() {
+    void swapped_value_cannot_be_read_again() {
         end(begin("a", "put", "1"), Outcome.OK, null);
         int open = begin("a", "get", null);
         end(begin("a", "cas", Arrays.asList("1", "2")), Outcome.OK, true);
@@ -66,9 +66,9 @@ class OnlineCheckerTest {
         assertThat(end(begin("a", "get", null), Outcome.OK, "1")).isEqualTo(Answer.NOT_LINEARIZABLE);
     }
 
-    /** Both writes had completed in the other order. */
+    /** The two writes completed in the opposite order. */
     @Test
-    void an_answer_tells_which_write_was_the_last() {
+    void read_reveals_which_write_was_last() {
         int first = begin("a", "put", "1");
         int second = begin("a", "put", "2");
         end(first, Outcome.OK, null);
@@ -78,7 +78,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void a_lost_write_may_be_read_at_any_later_time() {
+    void indeterminate_write_may_be_read_at_any_later_time() {
         end(begin("a", "put", "1"), Outcome.UNKNOWN, null);
         for (int i = 0; i < 100; i++) {
             end(begin("a", "put", "2"), Outcome.OK, null);
@@ -89,7 +89,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void more_lost_writes_than_a_word_has_bits() {
+    void supports_more_indeterminate_writes_than_a_word_has_bits() {
         for (int i = 0; i < 100; i++) {
             end(begin("a", "put", "lost " + i), Outcome.UNKNOWN, null);
         }
@@ -99,10 +99,10 @@ class OnlineCheckerTest {
         assertThat(end(begin("a", "get", null), Outcome.OK, "lost 80")).isEqualTo(Answer.NOT_LINEARIZABLE);
     }
 
-    /** Though the order in which it was used is another one now: one of two that had written the same turns out to have failed. */
+    /** This holds even after reordering, when one of two writes of the same value turns out to have failed. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void a_lost_write_is_used_only_once(int failing) {
+    void indeterminate_write_is_used_only_once(int failing) {
         end(begin("a", "put", "1"), Outcome.UNKNOWN, null);
         assertThat(end(begin("a", "get", null), Outcome.OK, "1")).isEqualTo(Answer.LINEARIZABLE);
         for (int i = 0; i < 50; i++) {
@@ -116,7 +116,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void it_remembers_no_more_than_what_is_open() {
+    void memory_is_bounded_by_the_open_operations() {
         OnlineObject object = new OnlineObject(store, Long.MAX_VALUE, new OnlineTuning(32, 100, 1_000));
         for (int i = 0; i < 20_000; i++) {
             for (String function : List.of("put", "get")) {
@@ -130,7 +130,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void beyond_its_budget_a_key_is_no_longer_judged() {
+    void key_is_unknown_once_its_budget_runs_out() {
         OnlineChecker frugal = new OnlineChecker(store, 3, new OnlineTuning(8, 100, 1_000));
         Answer answer = Answer.LINEARIZABLE;
         for (int i = 0; i < 40; i++) {
@@ -143,7 +143,7 @@ class OnlineCheckerTest {
     }
 
     @Test
-    void what_did_not_begin_cannot_end() {
+    void completion_without_an_invocation_is_rejected() {
         int id = recorder.invoke(0, "a", "put", "1", 0);
         recorder.complete(id, Outcome.OK, null, 0);
         Operation ended = recorder.operation(id);
@@ -152,7 +152,7 @@ class OnlineCheckerTest {
                 .hasMessageContaining("is not open");
         assertThatThrownBy(() -> checker.invoke(ended))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is not just invoked");
+                .hasMessageContaining("has already completed");
     }
 
     private int begin(String key, String function, Object input) {

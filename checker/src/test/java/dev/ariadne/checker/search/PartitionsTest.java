@@ -32,7 +32,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 
-/** What is judged apart and together, against twins that keep everything in one state or in all possible ones. */
+/** Compares partitioned checks with reference models that keep the whole state, or all possible states. */
 class PartitionsTest {
     @Test
     void a_range_joins_the_keys_that_it_reads() {
@@ -79,7 +79,7 @@ class PartitionsTest {
     }
 
     @Test
-    void a_range_ends_before_its_end() {
+    void range_excludes_its_upper_bound() {
         String history = """
                 {:process 0 :type :invoke :f :put :value [1 "a"]}
                 {:process 0 :type :ok     :f :put :value [1 "a"]}
@@ -101,23 +101,24 @@ class PartitionsTest {
     }
 
     @Test
-    void a_malformed_range_is_refused_in_words() {
+    void malformed_range_is_rejected_with_a_message() {
         for (String[] each : new String[][] {
-            {"[1 nil]", "[1 nil]", "event 0 of process 0: :range wants two strings or two integers as its key, not 1"},
+            {"[1 nil]", "[1 nil]", "event 0 of process 0: :range requires two strings or two integers as its key, not 1"
+            },
             {
                 "[[1 \"a\"] nil]",
                 "[[1 \"a\"] nil]",
-                "event 0 of process 0: :range wants two strings or two integers as its key, not [1 \"a\"]"
+                "event 0 of process 0: :range requires two strings or two integers as its key, not [1 \"a\"]"
             },
             {
                 "[[1 2] nil]",
                 "[[1 2] 7]",
-                "event 0 of process 0: :range wants a map or a list of pairs as the answer, not 7"
+                "event 0 of process 0: :range requires a map or a list of pairs as its output, not 7"
             },
             {
                 "[[1 2] nil]",
                 "[[1 2] [[1 1] [1 1]]]",
-                "event 0 of process 0: :range wants strings or integers, each once and with a value, as the answer, not [[1 1] [1 1]]"
+                "event 0 of process 0: :range requires distinct string or integer keys with values as its output, not [[1 1] [1 1]]"
             },
         }) {
             History history = parse("{:process 0 :type :invoke :f :range :value " + each[0]
@@ -128,8 +129,7 @@ class PartitionsTest {
         }
         History fine = parse("{:process 0 :type :invoke :f :range :value [[1 2] nil]}");
         assertThatThrownBy(() -> Models.named("key-value", 7L).partitions(fine))
-                .hasMessage(
-                        "a range has no answer where every key holds something at first, whether or not it is named");
+                .hasMessage("range reads cannot be checked if every key has an initial value");
     }
 
     @Test
@@ -159,7 +159,7 @@ class PartitionsTest {
     }
 
     @Property(tries = 3_000, seed = "6021")
-    void parts_are_judged_as_the_whole_store_is(@ForAll("storeHistories") History history) {
+    void partitioned_verdict_matches_that_of_the_whole_store(@ForAll("storeHistories") History history) {
         OptionalInt whole = new BruteForce(new WholeStore(), wholly(history)).firstFailingEvent();
         Verdict verdict = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(100_000));
         assertThat(verdict.event()).isEqualTo(whole);
@@ -167,7 +167,7 @@ class PartitionsTest {
     }
 
     @Property(tries = 3_000, seed = "6022")
-    void a_queue_of_one_state_is_judged_as_one_of_all_possible_states(@ForAll("queueHistories") History history) {
+    void unordered_queue_matches_a_model_of_all_possible_states(@ForAll("queueHistories") History history) {
         OptionalInt truth = new BruteForce(new PossibleQueues(), history).firstFailingEvent();
         Verdict verdict =
                 LinearizabilityChecker.check(Models.named("unordered-queue", null), history, Limits.steps(100_000));
@@ -175,9 +175,9 @@ class PartitionsTest {
         covers(truth.isEmpty());
     }
 
-    /** Keys that are joined from the beginning are judged as those that ranges join in the end. */
+    /** Joining all keys in advance gives the same verdict as joining only those that ranges span. */
     @Property(tries = 3_000, seed = "6023")
-    void online_the_alarm_of_a_range_comes_in_time(
+    void online_check_reports_a_bad_range_read_in_time(
             @ForAll("storeHistories") History history, @ForAll @LongRange(max = 1_000) long seed) {
         RandomHistoriesTest.theAlarmComesInTime(
                 Models.joinedKeyValue(),
@@ -197,7 +197,7 @@ class PartitionsTest {
         });
     }
 
-    /** The same history of one object: keys become part of the input. */
+    /** Converts a history to one of a single object, with the keys moved into the inputs. */
     private static History wholly(History history) {
         return new History(history.operations().stream()
                 .map(each -> new Operation(
@@ -248,7 +248,7 @@ class PartitionsTest {
         }
     }
 
-    /** Every bag that the queue may be, each a sorted list. */
+    /** A state is the list of all bags that the queue may hold, each as a sorted list. */
     private static final class PossibleQueues implements Model<List<List<Long>>> {
         @Override
         public List<List<Long>> initial() {
@@ -337,7 +337,7 @@ class PartitionsTest {
 
     private record Request(String function, Object key, Object input) {}
 
-    /** Three clients of something that does what is asked when it is answered, if it is. */
+    /** Generates three clients of an object that applies each request at its completion, if it completes. */
     private static History history(Random random, Supplier<Request> asked, BiFunction<Object, Request, Object> answer) {
         Recorder recorder = new Recorder();
         Request[] requests = new Request[3];

@@ -20,13 +20,13 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Named;
 
-/** Engines, and each reduction of the frontier, against brute force and against each other. */
+/** Compares the engines, and each reduction of the frontier, with brute force and with each other. */
 @Sampled
 class RandomHistoriesTest {
     private static final Limits LIMITS = Limits.steps(1_000_000).withOrder();
 
     @Property(tries = 15_000, seed = "20161")
-    void every_engine_finds_what_brute_force_finds(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void every_engine_matches_brute_force(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 8);
         OptionalInt truth = new BruteForce(random.model, random.history).firstFailingEvent();
         for (Named<Engine> engine : Engines.java()) {
@@ -37,11 +37,11 @@ class RandomHistoriesTest {
     }
 
     @Property(tries = 3_000, seed = "20162")
-    void the_frontier_finds_it_without_any_reduction_and_with_one_alone(
+    void frontier_matches_brute_force_with_no_reduction_and_with_each_one(
             @ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 8);
         OptionalInt truth = new BruteForce(random.model, random.history).firstFailingEvent();
-        for (int patience : new int[] {FrontierEngine.NO_DIVE, 0, 1_000}) {
+        for (int patience : new int[] {FrontierEngine.NO_SINGLE_PATH, 0, 1_000}) {
             judgedAs(truth, random, new FrontierEngine(EnumSet.noneOf(Reduction.class), patience));
             for (Reduction reduction : Reduction.values()) {
                 judgedAs(truth, random, new FrontierEngine(EnumSet.of(reduction), patience));
@@ -59,7 +59,7 @@ class RandomHistoriesTest {
         }
     }
 
-    /** Frontiers of many configurations, and masks of several words. */
+    /** Covers frontiers of many configurations, and masks of several words. */
     @Property(tries = 60, seed = "20163")
     void on_longer_histories_the_engines_agree(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 120);
@@ -82,8 +82,7 @@ class RandomHistoriesTest {
     }
 
     @Property(tries = 20_000, seed = "20164")
-    void online_the_alarm_comes_with_the_event_after_which_there_is_no_order(
-            @ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void online_check_reports_the_first_event_without_an_order(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 9);
         theAlarmComesInTime(
                 random.model,
@@ -93,7 +92,7 @@ class RandomHistoriesTest {
     }
 
     @Property(tries = 25_000, seed = "20166")
-    void so_it_does_where_values_are_refused(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void online_check_is_exact_with_refused_values(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, RandomHistory.Kind.ANY_CELL, 25);
         theAlarmComesInTime(
                 random.model,
@@ -102,9 +101,9 @@ class RandomHistoriesTest {
                 soFar -> new WingGongLowe().check(random.model, soFar, LIMITS).answer());
     }
 
-    /** Windows with much in them, of which a witness has to be mended in the middle. */
+    /** Covers high concurrency, where a witness must be repaired in the middle. */
     @Property(tries = 400, seed = "20165")
-    void so_it_does_on_longer_histories(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void online_check_is_exact_on_longer_histories(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 30);
         theAlarmComesInTime(
                 random.model,
@@ -115,9 +114,9 @@ class RandomHistoriesTest {
                         .answer());
     }
 
-    /** What it has forgotten may keep it from knowing, and so may its budget. */
+    /** The answer may be unknown because of blurring or the budget, but never wrong. */
     @Property(tries = 20_000, seed = "20167")
-    void online_it_is_never_wrong_without_patience(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void blurred_online_check_is_never_wrong(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random =
                 new RandomHistory(seed, seed % 2 == 0 ? RandomHistory.Kind.ANY_CELL : RandomHistory.Kind.KEY_VALUE, 20);
         OnlineTuning impatient = new OnlineTuning((int) (seed % 9), (int) (seed % 7), 0);
@@ -146,9 +145,9 @@ class RandomHistoriesTest {
     }
 
     /**
-     * After every event.
+     * Checks the online answer after every event.
      *
-     * @param truth about what was known until then, open operations being of unknown outcome
+     * @param truth the verdict on a prefix of the history, with open operations treated as indeterminate
      */
     static void theAlarmComesInTime(
             Model<?> model, List<Operation> operations, long seed, Function<List<Operation>, Answer> truth) {
@@ -188,7 +187,7 @@ class RandomHistoriesTest {
         return events;
     }
 
-    /** What was known of {@code operations} after {@code event}. */
+    /** Returns the operations as they were known after {@code event}. */
     private static List<Operation> until(List<Operation> operations, int event) {
         return operations.stream()
                 .filter(operation -> operation.invoked().event() <= event)
@@ -207,7 +206,7 @@ class RandomHistoriesTest {
                 .toList();
     }
 
-    /** That every answered operation is in {@code order} once, in real time, with the answers of the model. */
+    /** Asserts that {@code order} contains each successful operation once, and respects real time and the model. */
     private static <S> void isOrder(Model<S> model, List<Operation> operations, List<Operation> order) {
         Set<Operation> placed = new LinkedHashSet<>();
         S state = model.initial();

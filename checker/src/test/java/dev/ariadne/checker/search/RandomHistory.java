@@ -15,8 +15,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A small history of one object, drawn from a seed: clients of an object that does what they ask at some moment, and that now and
- * then answers wrongly, forgets, does it after all, or never answers.
+ * Generates a small history of one object from a seed. The object applies each request at some instant, but sometimes
+ * responds wrongly, loses a write, applies a failed one, or never responds.
  */
 final class RandomHistory {
     enum Kind {
@@ -36,13 +36,13 @@ final class RandomHistory {
     private final Random random;
     private final Recorder recorder = new Recorder();
 
-    /** Whether every write has a value of its own. */
+    /** Whether every written value is unique. */
     private final boolean unique;
 
     private final int lies;
     private final int losses;
 
-    /** What the object holds: a value or null, a map, or whether it is held. */
+    /** The object's state: a value or null, a map, or whether the lock is held. */
     private Object state;
 
     private int written;
@@ -51,7 +51,7 @@ final class RandomHistory {
         this(new Random(seed * 0x9E3779B97F4A7C15L), null, operationsMax);
     }
 
-    /** One of that kind. */
+    /** Generates a history of the given kind. */
     RandomHistory(long seed, Kind kind, int operationsMax) {
         this(new Random(seed * 0x9E3779B97F4A7C15L), kind, operationsMax);
     }
@@ -59,7 +59,7 @@ final class RandomHistory {
     private RandomHistory(Random random, Kind wanted, int operationsMax) {
         this.random = random;
         Kind[] kinds = Kind.values();
-        // half of all are of the models with most to go wrong
+        // Half of the histories use the most error-prone models.
         Kind any = random.nextBoolean() ? kinds[random.nextInt(3)] : kinds[random.nextInt(kinds.length)];
         kind = wanted == null ? any : wanted;
         unique = random.nextInt(3) > 0;

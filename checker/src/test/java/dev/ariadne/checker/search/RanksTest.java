@@ -12,12 +12,12 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Events are put in order by ranks where they are dense, and by sorting where they are few of a long recording. */
+/** Events are ordered by ranks if they are dense, and by sorting if they are sparse in a long history. */
 class RanksTest {
     private static final int NEVER = Integer.MAX_VALUE;
 
     @Test
-    void the_rank_of_an_event_is_how_many_are_marked_before_it() {
+    void rank_is_the_number_of_marked_events_before_an_event() {
         Random random = new Random(1);
         for (int span : new int[] {0, 1, 63, 64, 65, 128, 1_000}) {
             int first = random.nextInt(100);
@@ -36,14 +36,14 @@ class RanksTest {
     }
 
     @Test
-    void they_take_no_more_memory_than_what_is_marked_is_worth() {
+    void ranks_are_not_used_for_sparse_events() {
         assertThat(Ranks.fit(1_000, 1_255, 1)).isTrue();
         assertThat(Ranks.fit(1_000, 1_256, 1)).isFalse();
         assertThat(Ranks.fit(0, Integer.MAX_VALUE - 1, 1_000_000)).isFalse();
     }
 
     @Test
-    void both_ways_give_the_same_order() {
+    void ranking_and_sorting_give_the_same_order() {
         for (int seed = 0; seed < 50; seed++) {
             List<Operation> dense = operations(seed, 1);
             Columns columns = new Columns(dense);
@@ -64,9 +64,9 @@ class RanksTest {
         }
     }
 
-    /** No recording has such events, but a history made by hand may. */
+    /** Only a hand-made history can have such events. */
     @Test
-    void two_completions_at_one_event_are_told_apart_or_refused() {
+    void two_completions_at_one_event_are_ordered_or_rejected() {
         List<Operation> operations = List.of(operation(0, 2), operation(1, 2));
         assertThat(new Columns(operations).events).isEqualTo(new int[] {0, 1, ~1, ~0});
         assertThat(Completions.of(new int[] {0, 1}, new int[] {2, 2})).isNull();
@@ -81,7 +81,7 @@ class RanksTest {
                 invoked, operations.stream().mapToInt(Operation::deadline).toArray());
     }
 
-    /** As many as 40, some without an end, at every event that {@code apart} divides. */
+    /** Generates up to 40 operations, some of them open, at events that are multiples of {@code apart}. */
     private static List<Operation> operations(int seed, int apart) {
         Random random = new Random(seed);
         List<Integer> events = new ArrayList<>();

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** A recorded history with a known verdict, from the directory {@code checker.histories}, as the table there describes it. */
+/** A recorded history with a known verdict, as listed in the table in the directory {@code checker.histories}. */
 public record RecordedHistory(
         String file, String modelName, String initial, boolean linearizable, OptionalInt failingEvent) {
-    /** All of them; the test is skipped if they are not there. */
+    /** Returns all recorded histories. The test is skipped if they are missing. */
     public static List<RecordedHistory> all() throws IOException {
         Path table = directory().resolve("expected.tsv");
         assumeTrue(Files.exists(table), "no recorded histories: there is no " + table.toAbsolutePath());
@@ -45,7 +45,7 @@ public record RecordedHistory(
         return JepsenReader.read(directory().resolve(file), model().keyed());
     }
 
-    /** Holds {@code engine} to the table. */
+    /** Asserts that {@code engine} gives the verdict in the table. */
     public void check(Engine engine, long stepBudget) throws IOException {
         Verdict verdict = LinearizabilityChecker.check(engine, model(), history(), Limits.steps(stepBudget));
         assertThat(verdict.answer()).isEqualTo(linearizable ? Answer.LINEARIZABLE : Answer.NOT_LINEARIZABLE);

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Histories of the size that one simulated run makes are decided within a second, right ones and wrong ones. */
+/** Tests that valid and invalid histories of the size of one simulated run are decided within a second. */
 class SimulationSizedTest {
     private static final int OPERATIONS = 1_000;
     private static final int STEP_BUDGET = 500_000;
@@ -35,10 +35,10 @@ class SimulationSizedTest {
         assertThat(verdict.answer()).isEqualTo(Answer.NOT_LINEARIZABLE);
     }
 
-    /** So many that a frontier would have more configurations than the budget has steps. */
+    /** With this many clients, a frontier would have more configurations than the budget has steps. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void thirty_clients_at_one_key_are_judged_online(long seed) {
+    void thirty_clients_on_one_key_are_checked_online(long seed) {
         assertThat(online(new Store(seed, 30, 1, OPERATIONS + 1).history())).isEqualTo(Answer.LINEARIZABLE);
     }
 
@@ -60,7 +60,7 @@ class SimulationSizedTest {
         return LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(STEP_BUDGET));
     }
 
-    /** Clients of a store; some answers are lost, and one read may answer with the past. */
+    /** Clients of a store. Some operations are indeterminate, and one read may be stale. */
     private static final class Store {
         private final Random random;
         private final int clients;

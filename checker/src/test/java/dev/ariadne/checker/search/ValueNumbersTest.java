@@ -21,9 +21,9 @@ class ValueNumbersTest {
         assertNumbered(values);
     }
 
-    /** A table that compares each with each would take two billion looks. */
+    /** A table that compared all pairs would need two billion comparisons. */
     @Test
-    void many_values_of_one_hash_are_told_apart_in_time() {
+    void many_values_with_one_hash_are_numbered_quickly() {
         List<Object> values = new ArrayList<>();
         for (int i = 0; i < 1 << 16; i++) {
             StringBuilder value = new StringBuilder();

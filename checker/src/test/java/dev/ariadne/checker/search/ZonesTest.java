@@ -15,21 +15,21 @@ class ZonesTest {
     private static final Limits LIMITS = Limits.steps(1);
 
     @Test
-    void a_value_written_twice_is_refused_in_one_line() {
+    void value_written_twice_is_rejected_in_one_line() {
         assertThatThrownBy(() -> new Zones().check(Models.casRegister(0L), writes(1, 2, 1), LIMITS))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("zones judges only histories in which each value is written once")
+                .hasMessageStartingWith("the zones engine supports only registers")
                 .hasMessageNotContaining("\n");
     }
 
     @Test
-    void the_first_value_written_again_is_refused() {
+    void write_of_the_initial_value_is_rejected() {
         assertThatThrownBy(() -> new Zones().check(Models.casRegister(0L), writes(1, 0), LIMITS))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void no_operations_are_linearizable() {
+    void empty_history_is_linearizable() {
         assertThat(new Zones().check(Models.casRegister(0L), List.of(), LIMITS).isLinearizable())
                 .isTrue();
     }
@@ -41,7 +41,7 @@ class ZonesTest {
                 .isEqualTo(ObjectVerdict.linearizable(100_000, 100_000));
     }
 
-    /** One after another. */
+    /** Returns sequential writes. */
     private static List<Operation> writes(int... values) {
         Recorder recorder = new Recorder();
         for (int value : values) {

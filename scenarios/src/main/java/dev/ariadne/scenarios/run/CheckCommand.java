@@ -46,30 +46,35 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code ariadne check}: the verdict on recorded histories, as text and as exit code. */
+/** {@code ariadne check}: prints the verdict on recorded histories and returns it as the exit code. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Decides whether recorded histories (of Jepsen, or JSON lines) are linearizable.",
-        exitCodeListHeading = "Exit codes, of several files the first in this order that applies to any:%n",
+        description = "Checks recorded histories (Jepsen's EDN, or JSON) for linearizability or isolation.",
+        exitCodeListHeading = "Exit codes (with several files, the first that applies to any of them):%n",
         exitCodeList = {
-            "2:wrong usage, a file that cannot be read, or engines that disagree",
-            "1:not linearizable",
-            "3:unknown, the step budget being spent",
-            "0:linearizable"
+            "2:usage error, unreadable file, or engines that disagree",
+            "1:not linearizable, or the isolation level is violated",
+            "3:unknown, for example because the step budget ran out",
+            "0:linearizable, or the isolation level holds"
         })
 public final class CheckCommand implements Callable<Integer> {
-    /** The usual budget: so many steps, or so many for each operation, of which lost answers may take dozens. */
+    /**
+     * The default budget is the larger of a base amount and an amount per operation. Indeterminate operations can take
+     * dozens of steps.
+     */
     private static final long STEPS_MIN = 2_000_000;
 
     private static final long STEPS_EACH = 100;
 
-    private static final String NOTHING = ": no operation of any client, so there is nothing to judge";
+    private static final String NOTHING = ": no operation was found, so there is nothing to check";
 
-    /** In place of a first state. */
+    /** The value of {@code --initial} that allows any initial state. */
     private static final Symbol UNKNOWN = new Symbol("unknown");
 
-    /** Ends of a check, in the order of their weight; the exit code of several is the weightiest. */
+    /**
+     * The results of a check, in ascending order of severity. With several files, the most severe one is the exit code.
+     */
     private enum End {
         LINEARIZABLE(0),
         UNKNOWN(3),
@@ -83,7 +88,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** What {@code --model} may say. */
+    /** The values of {@code --model}. */
     static final class ModelNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -95,7 +100,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The histories; - is standard input.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The history files. Use - for standard input.")
     private List<String> files = new ArrayList<>();
 
     @Option(
@@ -103,17 +108,15 @@ public final class CheckCommand implements Callable<Integer> {
             required = true,
             paramLabel = "MODEL",
             completionCandidates = ModelNames.class,
-            description = "${COMPLETION-CANDIDATES}.")
+            description = "The object that the clients used: ${COMPLETION-CANDIDATES}.")
     private String modelName = "";
 
     @Option(
             names = "--level",
             paramLabel = "LEVEL",
-            description = {
-                "The isolation level that list-append and rw-register have to keep to, such as",
-                "snapshot-isolation (default: strict-serializable); for register, sequential or causal",
-                "consistency."
-            })
+            description =
+                    "For list-append and rw-register, the isolation level to check, such as snapshot-isolation"
+                            + " (default: strict-serializable). For register, a level weaker than linearizability: sequential or causal.")
     private @Nullable String level;
 
     @Mixin
@@ -122,77 +125,67 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--initial",
             paramLabel = "EDN",
-            description = {
-                "The model's first state, if not empty; unknown if it was in use before and may have held",
-                "anything, each key its own."
-            })
+            description =
+                    "The object's initial state (default: empty). Use 'unknown' to allow any initial state for each key.")
     private @Nullable String initial;
 
     @Option(
             names = "--independent",
             negatable = true,
-            description = {
-                "Values are pairs [key value], or are not; always so for key-value and append-kv. Left out, it",
-                "is found out."
-            })
+            description = "Whether values are pairs [key value] (default: inferred from the history; always true for"
+                    + " key-value and append-kv).")
     private @Nullable Boolean independent;
 
-    @Option(names = "--by-time", description = "Take events in the order of their times, not in that of the file.")
+    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
     private boolean byTime;
 
     @Option(
             names = "--failed-cas",
             paramLabel = "HOW",
-            description = {
-                "What a compare-and-set tells that ended :fail. ignore (the default): it did not",
-                "happen; observe: it found another value."
-            })
+            description = "The meaning of a compare-and-set that ended with :fail. 'ignore' (default): it did not run."
+                    + " 'observe': it found a different value.")
     private @Nullable FailedCas failedCas;
 
     @Option(
             names = "--nil-read",
             paramLabel = "HOW",
-            description = {
-                "What a read tells that answered nil. unknown (the default of registers and sets):",
-                "nobody kept the answer; absent (of stores and queues): there was nothing."
-            })
+            description =
+                    "The meaning of a read that returned nil. 'unknown' (default for registers and sets): the result"
+                            + " was not recorded. 'absent' (default for stores and queues): the object was empty.")
     private @Nullable NilRead nilRead;
 
     @Option(
             names = "--engine",
             paramLabel = "ENGINE",
             completionCandidates = CheckEngines.Names.class,
-            description = {
-                "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
-                "all asks every one that can judge the model, and they have to agree."
-            })
+            description = "The search algorithm: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})."
+                    + " 'all' runs every engine that supports the history, and fails if they disagree.")
     private String engineName = CheckEngines.AUTO;
 
     @Option(
             names = "--jobs",
             paramLabel = "J",
-            description = "How many partitions to judge at a time (default: as many as there are processors).")
+            description = "The number of partitions to check in parallel (default: the number of processors).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--budget",
             paramLabel = "STEPS",
-            description = {
-                "Steps of the model for each partition (default: 2000000, or 100 for each operation of the",
-                "longest partition if that is more)."
-            })
+            description =
+                    "The maximum number of search steps per partition (default: 2000000, or 100 per operation of the"
+                            + " longest partition if that is more).")
     private @Nullable Long stepBudget;
 
-    @Option(names = "--no-certificate", description = "Tell the verdict alone, not what shows it.")
+    @Option(names = "--no-certificate", description = "Print only the verdict, without its explanation.")
     private boolean noCertificate;
 
-    @Option(names = "--html", paramLabel = "OUT", description = "Write a page that shows the verdict.")
+    @Option(names = "--html", paramLabel = "OUT", description = "Write an HTML report.")
     private @Nullable Path html;
 
-    @Option(names = "--svg", paramLabel = "OUT", description = "Write a chart of what contradicts itself.")
+    @Option(names = "--svg", paramLabel = "OUT", description = "Write an SVG chart of the contradictory operations.")
     private @Nullable Path svg;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Write the verdict and what shows it as JSON.")
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the verdict and its explanation as JSON.")
     private @Nullable Path json;
 
     @Override
@@ -211,14 +204,14 @@ public final class CheckCommand implements Callable<Integer> {
             }
             Map<String, Engine> engines = CheckEngines.named(engineName);
             if (stepBudget != null && stepBudget < 1) {
-                throw new IllegalArgumentException("--budget is at least 1, not " + stepBudget);
+                throw new IllegalArgumentException("--budget must be at least 1, not " + stepBudget);
             }
             if (jobs < 1) {
-                throw new IllegalArgumentException("--jobs is at least 1, not " + jobs);
+                throw new IllegalArgumentException("--jobs must be at least 1, not " + jobs);
             }
             if (writesReport() && files.size() > 1) {
                 throw new IllegalArgumentException(
-                        "--html, --svg and --json are for one file, not for " + files.size());
+                        "--html, --svg and --json require a single file, not " + files.size());
             }
             return all(file -> check(file, model, first, options, engines)).exitCode;
         } catch (IllegalArgumentException | UsageException e) {
@@ -228,11 +221,11 @@ public final class CheckCommand implements Callable<Integer> {
 
     private End transactions() {
         if (svg != null || (writesReport() && files.size() > 1)) {
-            throw new IllegalArgumentException("transactions have --html and --json, for one file");
+            throw new IllegalArgumentException("transaction models support only --html and --json, with a single file");
         }
         if (initial != null || stepBudget != null || failedCas != null || nilRead != null) {
             throw new IllegalArgumentException(
-                    "--initial, --budget, --failed-cas and --nil-read are not for " + modelName);
+                    "--initial, --budget, --failed-cas and --nil-read do not apply to " + modelName);
         }
         TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), byTime);
         return all(file -> guarded(HistoryInput.name(file), () -> {
@@ -250,11 +243,12 @@ public final class CheckCommand implements Callable<Integer> {
         }));
     }
 
-    /** Whether plain registers keep to something weaker than linearizability. */
+    /** Checks plain registers for a level weaker than linearizability. */
     private End registers(String name, @Nullable Object first, ModelOptions options) {
         if (!modelName.equals("register") || !RegisterLevel.NAMES.contains(name) || writesReport()) {
-            throw new IllegalArgumentException("--level is for list-append and rw-register, and for register "
-                    + String.join(" or ", RegisterLevel.NAMES) + ", without a page or data; not for " + modelName + " "
+            throw new IllegalArgumentException("--level supports list-append, rw-register, and register with "
+                    + String.join(" or ", RegisterLevel.NAMES) + " (without --html, --svg or --json), not " + modelName
+                    + " "
                     + name);
         }
         RegisterLevel wanted = new RegisterLevel(name, first, options.nilRead() == NilRead.ABSENT);
@@ -284,13 +278,13 @@ public final class CheckCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--failed-cas: model '" + modelName + "' has no compare-and-set");
         }
         if (nilRead != null && !Models.readsNil(modelName)) {
-            throw new IllegalArgumentException("--nil-read: model '" + modelName + "' leaves no choice there");
+            throw new IllegalArgumentException("--nil-read: model '" + modelName + "' has no ambiguous nil reads");
         }
         return new ModelOptions(
                 failedCas == null ? own.failedCas() : failedCas, nilRead == null ? own.nilRead() : nilRead);
     }
 
-    /** An order is only for pages and data to show. */
+    /** Requests an order only for HTML and JSON reports, which show it. */
     private Limits limits(List<Partition> partitions) {
         int longest = partitions.stream()
                 .mapToInt(partition -> partition.operations().size())
@@ -330,7 +324,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** The weightiest end of the checks of all files. */
+    /** Checks all files and returns the most severe result. */
     private End all(Function<String, End> check) {
         End end = End.LINEARIZABLE;
         for (String file : files) {
@@ -345,13 +339,14 @@ public final class CheckCommand implements Callable<Integer> {
         End check() throws IOException;
     }
 
-    private End check(String file, Model<?> given, @Nullable Object first, ModelOptions options, Map<String, Engine> engines) {
+    private End check(
+            String file, Model<?> given, @Nullable Object first, ModelOptions options, Map<String, Engine> engines) {
         String name = HistoryInput.name(file);
         return guarded(name, () -> {
             Model<?> model = given;
             Recording recording;
             History history;
-            Opinions opinions;
+            EngineVerdicts verdicts;
             try (CheckProgress progress =
                     new CheckProgress(name, spec.commandLine().getErr())) {
                 recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
@@ -362,19 +357,19 @@ public final class CheckCommand implements Callable<Integer> {
                 if (given instanceof AnyFirst<?> any) {
                     model = FirstState.chosen(any, history, limits(any.partitions(history)));
                 }
-                opinions = opinions(model.partitions(history), engines, progress);
+                verdicts = verdicts(model.partitions(history), engines, progress);
             }
-            String disagreement = opinions.disagreement();
+            String disagreement = verdicts.disagreement();
             if (disagreement != null) {
                 return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
             }
-            End end = print(name, history, opinions, options);
+            End end = print(name, history, verdicts, options);
             recording.remarks().forEach(this::println);
-            return explain(name, model, recording, opinions.verdict(), end);
+            return explain(name, model, recording, verdicts.verdict(), end);
         });
     }
 
-    /** What a check says, or why it cannot say anything. */
+    /** Runs a check, and turns input errors into one-line messages. */
     private End guarded(String name, FileCheck check) {
         try {
             return check.check();
@@ -393,33 +388,36 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** Why there is no answer about the history of that name when memory has run out. */
+    /** Returns the message for a history that does not fit into the heap. */
     static String tooMuch(String name) {
-        return name + ": too much for a heap of " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MB; JAVA_TOOL_OPTIONS=-Xmx8g gives it more";
+        return name + ": the history does not fit into a heap of "
+                + (Runtime.getRuntime().maxMemory() >> 20) + " MB; set JAVA_TOOL_OPTIONS=-Xmx8g for a larger one";
     }
 
-    /** The report on a verdict that is told already, and so stands even if there is no room for the report. */
+    /**
+     * Prints the explanation. The verdict has already been printed, and remains valid if the explanation runs out of
+     * memory.
+     */
     private End explain(String name, Model<?> model, Recording recording, Verdict verdict, End end) {
         try {
             report(name, model, recording, verdict);
             return end;
         } catch (OutOfMemoryError e) {
-            End refused = refuse(tooMuch(name) + "; the verdict stands without what shows it");
+            End refused = refuse(tooMuch(name) + "; the verdict is valid, but its explanation is missing");
             return writesReport() ? refused : end;
         }
     }
 
-    /** What the engines say; of several, those that can judge the like, the others being named. */
-    private Opinions opinions(List<Partition> partitions, Map<String, Engine> engines, CheckProgress progress) {
+    /** Runs the engines. If there are several, one that does not support the history is reported and skipped. */
+    private EngineVerdicts verdicts(List<Partition> partitions, Map<String, Engine> engines, CheckProgress progress) {
         LinearizabilityChecker.refuseMalformed(partitions);
         Limits limits = limits(partitions);
-        Opinions opinions = new Opinions();
+        EngineVerdicts verdicts = new EngineVerdicts();
         for (Map.Entry<String, Engine> each : engines.entrySet()) {
             String name = each.getKey();
             try {
                 Engine counted = progress.counted(name, each.getValue(), partitions.size());
-                opinions.add(name, LinearizabilityChecker.check(counted, partitions, limits, jobs));
+                verdicts.add(name, LinearizabilityChecker.check(counted, partitions, limits, jobs));
             } catch (IllegalArgumentException e) {
                 if (engines.size() == 1) {
                     throw e;
@@ -427,10 +425,10 @@ public final class CheckCommand implements Callable<Integer> {
                 println("engine " + name + ": " + e.getMessage());
             }
         }
-        if (opinions.isEmpty()) {
-            throw new IllegalArgumentException("no engine can judge this");
+        if (verdicts.isEmpty()) {
+            throw new IllegalArgumentException("no engine supports this history");
         }
-        return opinions;
+        return verdicts;
     }
 
     private End refuse(String cause) {
@@ -442,8 +440,8 @@ public final class CheckCommand implements Callable<Integer> {
         spec.commandLine().getOut().println(line);
     }
 
-    private End print(String name, History history, Opinions opinions, ModelOptions options) {
-        Verdict verdict = opinions.verdict();
+    private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {
+        Verdict verdict = verdicts.verdict();
         String key = verdict.key() == null ? "" : ", key " + EdnWriter.excerpt(verdict.key());
         String file = files.size() == 1 ? "" : name + ": ";
         println(file
@@ -454,7 +452,7 @@ public final class CheckCommand implements Callable<Integer> {
                                 + completion(history, verdict.event().orElseThrow());
                     case UNKNOWN -> "unknown" + key + ": " + wellUpTo(verdict);
                 });
-        opinions.byEngine().forEach((engine, each) -> {
+        verdicts.byEngine().forEach((engine, each) -> {
             boolean missing = each.answer() == Answer.UNKNOWN && verdict.answer() != Answer.UNKNOWN;
             println("engine " + engine + ", operations " + each.operations() + ", partitions "
                     + each.objects().size() + ", steps " + each.steps()
@@ -473,16 +471,16 @@ public final class CheckCommand implements Callable<Integer> {
                 + verdict.event().orElseThrow() + " have an order";
     }
 
-    /** How the switches stand that the model has. */
+    /** Describes the options that apply to the model. */
     private String inWords(ModelOptions options) {
         String swap = options.failedCas() == FailedCas.IGNORE
                 ? ", a failed cas did not happen"
                 : ", a failed cas found another value";
-        String nil = options.nilRead() == NilRead.UNKNOWN ? ", a nil read says nothing" : ", a nil read found nothing";
+        String nil = options.nilRead() == NilRead.UNKNOWN ? ", a nil read is ignored" : ", a nil read found nothing";
         return (Models.swaps(modelName) ? swap : "") + (Models.readsNil(modelName) ? nil : "");
     }
 
-    /** The completion at that event, in words. */
+    /** Describes the completion at an event. */
     private static String completion(History history, int event) {
         for (Operation operation : history.operations()) {
             Moment completed = operation.completed();

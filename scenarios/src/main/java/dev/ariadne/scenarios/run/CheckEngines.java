@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The engines by the names that {@code --engine} takes. */
+/** Maps the values of {@code --engine} to engines. */
 final class CheckEngines {
     static final String AUTO = "auto";
     static final String ALL = "all";
 
-    /** Another engine is another line here. They are made when they are asked for: Clojure takes a second to start. */
+    /** Engines are created on demand, because Clojure takes a second to start. */
     private static final Map<String, Supplier<Engine>> TABLE = new LinkedHashMap<>();
 
     static {
@@ -33,7 +33,7 @@ final class CheckEngines {
 
     private CheckEngines() {}
 
-    /** What {@code --engine} may say. */
+    /** The values of {@code --engine}. */
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -43,7 +43,7 @@ final class CheckEngines {
         }
     }
 
-    /** The engine of that name, or, by their names, all but the one that chooses among them. */
+    /** Returns the named engine, or every engine except {@code auto} for the name {@code all}. */
     static Map<String, Engine> named(String name) {
         Map<String, Engine> engines = new LinkedHashMap<>();
         TABLE.forEach((each, engine) -> {

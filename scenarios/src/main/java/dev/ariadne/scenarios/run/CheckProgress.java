@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How far a long check has come: a line that rewrites itself on a terminal, one now and then elsewhere; nothing for a short one.
- * A thread of its own tells it, since an engine tells nothing before it is done.
+ * Shows the progress of a long check: as one updating line on a terminal, and as an occasional line elsewhere. A short
+ * check prints nothing. A separate thread prints the progress, because an engine reports nothing until it finishes.
  */
 final class CheckProgress implements AutoCloseable {
-    /** Set by the launcher, since a JVM cannot tell before version 22. */
+    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
     private static final long FIRST_MILLIS = TERMINAL ? 1_000 : 30_000;
@@ -32,7 +32,7 @@ final class CheckProgress implements AutoCloseable {
     private volatile String stage = "reading";
     private volatile int partitions;
 
-    /** Guarded by this: whether a line is on the terminal that has to go. */
+    /** Whether a progress line must be erased. Guarded by this. */
     private boolean shown;
 
     CheckProgress(String file, PrintWriter out) {
@@ -42,7 +42,7 @@ final class CheckProgress implements AutoCloseable {
         teller.start();
     }
 
-    /** {@code engine}, counted here from now on; {@code name} names it and {@code total} is how often it will be asked. */
+    /** Wraps an engine so that its calls are counted, out of {@code total}, under the given name. */
     Engine counted(String name, Engine engine, int total) {
         judged.set(0);
         partitions = total;
@@ -90,7 +90,7 @@ final class CheckProgress implements AutoCloseable {
         shown = true;
     }
 
-    /** Makes room for the verdict; nothing is told after that. */
+    /** Erases the progress line and stops printing. */
     @Override
     public synchronized void close() {
         closed.countDown();

@@ -15,18 +15,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code ariadne convert}: a history in the notation of another checker. */
+/** {@code ariadne convert}: writes a history in another checker's format. */
 @Command(
         name = "convert",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes a recorded history to standard output for another checker.",
-            "That is edn for Jepsen, Knossos and Elle, json lines, or the porcupine log of put, append and get. Events",
-            "of the nemesis are left out.",
+            "Converts a recorded history for another checker, and writes it to standard output.",
+            "The formats are EDN (for Jepsen, Knossos and Elle), JSON lines, and porcupine's log of put, append and"
+                    + " get. Nemesis events are omitted.",
             ""
         },
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:written", "2:wrong usage, or a history that cannot be read or written so"})
+        exitCodeList = {"0:the history was written", "2:usage error, or the history cannot be read or converted"})
 final class ConvertCommand implements Callable<Integer> {
     enum Notation {
         edn,
@@ -37,16 +37,20 @@ final class ConvertCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "The history; - is standard input.")
+    @Parameters(paramLabel = "FILE", description = "The history file. Use - for standard input.")
     private String file = "";
 
-    @Option(names = "--to", required = true, paramLabel = "NOTATION", description = "edn, json or porcupine.")
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "NOTATION",
+            description = "The output format: edn, json or porcupine.")
     private Notation to = Notation.edn;
 
-    @Option(names = "--independent", description = "Values are pairs [key value].")
+    @Option(names = "--independent", description = "Treat values as pairs [key value].")
     private boolean independent;
 
-    @Option(names = "--by-time", description = "Take events in the order of their times, not in that of the file.")
+    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
     private boolean byTime;
 
     @Override

@@ -11,20 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How histories are read for a command.
+ * Reads histories for a command.
  *
- * @param independent whether values are pairs {@code [key value]}; null to find out
- * @param byTime whether events are put in order of their times
+ * @param independent whether values are pairs {@code [key value]}, or null to infer it
+ * @param byTime whether to sort events by time
  */
 record HistoryInput(@Nullable Boolean independent, boolean byTime) {
     static final String STANDARD_INPUT = "-";
 
-    /** What people call that file. */
+    /** Returns a file's name for messages. */
     static String name(String file) {
         return file.equals(STANDARD_INPUT) ? "standard input" : file;
     }
 
-    /** The history in {@code file}, whose values are pairs in any case if {@code keyed}. */
+    /** Reads a history. If {@code keyed} is true, values are always treated as pairs. */
     Recording read(String file, boolean keyed) throws IOException {
         return read(file, keyed, null);
     }

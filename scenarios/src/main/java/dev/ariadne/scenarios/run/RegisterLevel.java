@@ -21,22 +21,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What registers may promise that are not linearizable: a sequential one has an order of all operations that keeps that of each client,
- * and with a causal one each client sees what it has done and seen, and what that was based on. Both are what transactions of one step
- * each keep to.
+ * Checks registers for a consistency level weaker than linearizability. Sequential consistency requires one order of
+ * all operations that respects each client's order. Causal consistency requires that each client sees its own earlier
+ * reads and writes, and everything on which they depend. Both are isolation levels of single-step transactions.
  *
- * @param initial what each register holds at first
- * @param nilIsRead whether a read that answered nil found nothing
+ * @param initial the initial value of each register
+ * @param nilIsRead whether a read that returned nil found the register empty
  */
 record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
     static final List<String> NAMES = List.of("sequential", "causal");
 
-    /** Prints whether {@code history} keeps to it, and why not. */
+    /** Prints whether the history satisfies this level, and the violation if it does not. */
     Decision check(String prefix, History history, boolean explain, PrintWriter out) {
         Object repeated = writtenTwice(history);
         if (repeated != null) {
             out.println(prefix + "unknown whether " + name + ": " + EdnWriter.excerpt(repeated)
-                    + " is written more than once, so that a read of it does not tell what it saw");
+                    + " is written more than once, so reads of it are ambiguous");
             return Decision.UNKNOWN;
         }
         if (name.equals("causal")) {
@@ -63,7 +63,7 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
         } else {
             Operation write = broken.write();
             String why = write == null
-                    ? "which nobody had written, or who wrote it had seen what this led to"
+                    ? "but that value was never written, or its write depends on this read"
                     : "although it had seen that process " + write.client() + " wrote "
                             + EdnWriter.excerpt(write.argument()) + " after that, at event "
                             + write.invoked().event();
@@ -75,17 +75,17 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
         return broken == null ? Decision.HOLDS : Decision.BROKEN;
     }
 
-    /** Whether {@code operation} is a write, or a read that says what it saw. */
+    /** Returns whether an operation is a write, or a read with a known result. */
     private boolean tells(Operation operation) {
         boolean writes = operation.function().equals("write");
         if (!writes && !operation.function().equals("read")) {
             throw new IllegalArgumentException("event " + operation.invoked().event() + ": --level " + name
-                    + " is for plain registers, which have read and write, not " + operation.function());
+                    + " supports only read and write, not " + operation.function());
         }
         return writes || (operation.ok() && (operation.output() != null || nilIsRead));
     }
 
-    /** A value that several operations write to one register, or one writes that was there at first; null if there is none. */
+    /** Returns a value that is written twice to one register or equals the initial value, or null if there is none. */
     private @Nullable Object writtenTwice(History history) {
         Set<List<@Nullable Object>> written = new HashSet<>();
         for (Operation operation : history.operations()) {

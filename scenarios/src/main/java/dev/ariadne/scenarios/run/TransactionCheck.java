@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code ariadne check} does with histories of transactions. */
+/** The part of {@code ariadne check} that handles histories of transactions. */
 final class TransactionCheck {
-    /** The models that are judged by what transactions read and wrote, and not by an order of all operations. */
+    /** The models that are checked by dependencies or by a workload's invariant, and not for linearizability. */
     static final List<String> NAMES = Stream.concat(
                     Stream.of(ObjectKind.values()).map(ObjectKind::title), Workloads.NAMES.stream())
             .toList();
@@ -45,7 +45,7 @@ final class TransactionCheck {
         this.byTime = byTime;
     }
 
-    /** The verdict on a file, or on standard input. */
+    /** Checks a file or standard input. */
     TransactionReport check(String file) throws IOException {
         if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
             return isolation(TransactionReader.read(Path.of(file), kind, byTime));
@@ -60,7 +60,7 @@ final class TransactionCheck {
         return new IsolationReport(IsolationChecker.check(history, level));
     }
 
-    /** Prints a verdict; {@code prefix} names the history where there are several. */
+    /** Prints a verdict. {@code prefix} names the history if there are several. */
     static void print(String prefix, TransactionReport report, boolean explain, PrintWriter out) {
         out.println(prefix + report.headline());
         report.facts().forEach(out::println);

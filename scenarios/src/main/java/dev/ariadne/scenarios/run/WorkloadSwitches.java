@@ -4,26 +4,26 @@ import dev.ariadne.checker.transaction.workload.WorkloadOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What the rules of bank, set-full and long-fork leave open, on the command line. */
+/** The command-line options of the bank, set-full and long-fork workloads. */
 final class WorkloadSwitches {
-    @Option(names = "--allow-negative-balances", description = "bank: accounts may be overdrawn.")
+    @Option(names = "--allow-negative-balances", description = "For bank: allow overdrawn accounts.")
     private boolean negativeBalances;
 
     @Option(
             names = "--total",
             paramLabel = "AMOUNT",
-            description = "bank: what all accounts have together (default: as in the first read).")
+            description = "For bank: the sum of all accounts (default: the sum in the first read).")
     private @Nullable Long total;
 
     @Option(
             names = "--linearizable",
-            description = "set-full: once an element is known, every read that begins after has to show it.")
+            description = "For set-full: require an element in every read that begins after it is known.")
     private boolean linearizable;
 
     @Option(
             names = "--group-size",
             paramLabel = "KEYS",
-            description = "long-fork: how many keys are read together (default: as in the first read).")
+            description = "For long-fork: the number of keys per read (default: the number in the first read).")
     private @Nullable Integer groupSize;
 
     WorkloadOptions options() {

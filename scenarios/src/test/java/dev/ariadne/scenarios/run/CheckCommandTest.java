@@ -32,20 +32,20 @@ class CheckCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"auto", "wgl", "zones", "knossos", "knossos-linear", "knossos-wgl"})
-    void a_linearizable_history_is_0(String engine) throws IOException {
+    void linearizable_history_exits_with_0(String engine) throws IOException {
         assertThat(check(READ_OF_ONE, "--model", "cas-register", "--initial", "1", "--engine", engine))
                 .isZero();
         assertThat(out.toString().lines())
                 .containsExactly(
                         "linearizable",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read says nothing");
+                        "model cas-register, a failed cas did not happen, a nil read is ignored");
         assertThat(err.toString()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"auto", "wgl", "zones", "knossos", "knossos-linear", "knossos-wgl"})
-    void one_that_is_not_is_1_and_the_completion_is_told(String engine) throws IOException {
+    void violation_exits_with_1_and_names_the_completion(String engine) throws IOException {
         assertThat(check(
                         READ_OF_ONE,
                         "--model",
@@ -60,7 +60,7 @@ class CheckCommandTest {
                 .containsExactly(
                         "not linearizable: no order explains event 1, where process 0 completes :read with 1",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read says nothing");
+                        "model cas-register, a failed cas did not happen, a nil read is ignored");
     }
 
     @Test
@@ -71,7 +71,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void a_search_that_ran_out_of_steps_is_3() throws IOException {
+    void exhausted_budget_exits_with_3() throws IOException {
         assertThat(check(
                         READ_OF_ONE + READ_OF_ONE,
                         "--model",
@@ -88,7 +88,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void the_usual_budget_grows_with_the_history() throws IOException {
+    void default_budget_grows_with_the_history() throws IOException {
         String hard = "{:process %d :type :invoke :f :add :value 1}".repeat(3) + "{:process 9 :type :invoke :f :read}"
                 + "{:process %d :type :ok :f :add :value 1}".repeat(3) + "{:process 9 :type :ok :f :read :value %d}\n";
         StringBuilder history = new StringBuilder();
@@ -101,7 +101,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void what_cannot_be_read_is_2_and_one_line() throws IOException {
+    void unreadable_input_exits_with_2_and_one_line() throws IOException {
         assertThat(check("[", "--model", "register")).isEqualTo(2);
         assertThat(check("{:process 0 :type :invoke :f :jump}", "--model", "register"))
                 .isEqualTo(2);
@@ -124,13 +124,13 @@ class CheckCommandTest {
                         "no model 'tree'; there are register, cas-register, multi-register, mutex, fifo-queue,"
                                 + " unordered-queue, set, counter, key-value, append-kv",
                         "--initial:1:1: '{' is never closed",
-                        "--budget is at least 1, not 0",
+                        "--budget must be at least 1, not 0",
                         directory.resolve("absent.edn") + ": no such file",
                         binary + ":1:1: byte 0xff is not UTF-8 here; save the file as UTF-8");
     }
 
     @Test
-    void wrong_usage_is_2_and_one_line() throws IOException {
+    void usage_error_exits_with_2_and_one_line() throws IOException {
         assertThat(check("", "--engine", "auto")).isEqualTo(2);
         err.getBuffer().setLength(0);
         assertThat(check("", "--model", "register", "--engine", "steam")).isEqualTo(2);
@@ -142,10 +142,10 @@ class CheckCommandTest {
                 .containsExactly(
                         "no engine 'steam'; there are auto, frontier, wgl, zones, knossos-linear, knossos-wgl,"
                                 + " knossos, all",
-                        "--jobs is at least 1, not 0",
-                        "--nil-read: model 'mutex' leaves no choice there",
+                        "--jobs must be at least 1, not 0",
+                        "--nil-read: model 'mutex' has no ambiguous nil reads",
                         "--failed-cas: model 'register' has no compare-and-set",
-                        directory + ": no operation of any client, so there is nothing to judge");
+                        directory + ": no operation was found, so there is nothing to check");
     }
 
     @Test
@@ -179,7 +179,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void of_several_files_each_has_a_verdict_and_the_worst_is_the_end() throws IOException {
+    void each_file_gets_a_verdict_and_the_worst_is_the_exit_code() throws IOException {
         Path good = Files.writeString(directory.resolve("good"), READ_OF_ONE);
         Path bad = Files.writeString(directory.resolve("bad"), READ_OF_ONE.replace("1}", "2}"));
         Path open = Files.writeString(directory.resolve("open"), READ_OF_ONE + READ_OF_ONE);
@@ -224,11 +224,11 @@ class CheckCommandTest {
                         "engine knossos-linear, operations 1, partitions 1, steps 1",
                         "engine knossos-wgl, operations 1, partitions 1, steps 1",
                         "engine knossos, operations 1, partitions 1, steps 1",
-                        "model register, a nil read says nothing");
+                        "model register, a nil read is ignored");
     }
 
     @Test
-    void the_switches_are_heard_and_told() throws IOException {
+    void model_options_are_applied_and_printed() throws IOException {
         String history = """
             {:process 0, :type :invoke, :f :cas, :value [0 1]}
             {:process 0, :type :fail, :f :cas, :value [0 1]}
@@ -265,11 +265,11 @@ class CheckCommandTest {
                         "not linearizable: no order explains event 1, where process 0 completes :cas [0 1], which"
                                 + " failed",
                         "engine auto, operations 2, partitions 1, steps 0",
-                        "model cas-register, a failed cas found another value, a nil read says nothing");
+                        "model cas-register, a failed cas found another value, a nil read is ignored");
     }
 
     @Test
-    void a_verdict_stands_without_room_for_what_shows_it() throws Exception {
+    void verdict_is_printed_even_if_the_explanation_runs_out_of_memory() throws Exception {
         StringBuilder history = new StringBuilder();
         for (int value = 0; value < 30_000; value++) {
             history.append(
@@ -296,7 +296,7 @@ class CheckCommandTest {
                 .redirectError(told.toFile())
                 .start();
         assertThat(check.waitFor()).isEqualTo(1);
-        assertThat(Files.readString(told)).contains("too much for a heap", "the verdict stands");
+        assertThat(Files.readString(told)).contains("does not fit into a heap", "the verdict is valid");
     }
 
     private int check(String history, String... options) throws IOException {

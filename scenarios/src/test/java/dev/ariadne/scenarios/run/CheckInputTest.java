@@ -45,8 +45,7 @@ class CheckInputTest {
 
     @Test
     void keys_are_inferred_from_compare_and_set() throws IOException {
-        String history =
-                operation("write", "[:a 1]") + operation("write", "[:b 2]") + operation("cas", "[:a [1 5]]");
+        String history = operation("write", "[:a 1]") + operation("write", "[:b 2]") + operation("cas", "[:a [1 5]]");
         assertThat(check(history, "--model cas-register")).isZero();
         assertThat(output).contains("partitions 2", "keys were inferred");
         assertThat(check(history + operation("cas", "[:b [1 5]]"), "--model cas-register"))

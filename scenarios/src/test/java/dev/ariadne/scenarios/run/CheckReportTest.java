@@ -31,17 +31,19 @@ class CheckReportTest {
         assertThat(check("0")).isEqualTo(1);
         assertThat(out.toString())
                 .contains(
-                        "value never written: Process 0's read -> 1 saw 1", "|-read -> 1-|!", "it needs 1 and finds 0");
+                        "value never written: Process 0's read -> 1 saw 1",
+                        "|-read -> 1-|!",
+                        "it requires 1, but the value is 0");
     }
 
     @Test
-    void without_certificate_it_is_not() throws IOException {
+    void no_certificate_omits_the_explanation() throws IOException {
         assertThat(check("0", "--no-certificate")).isEqualTo(1);
         assertThat(out.toString().lines().count()).isEqualTo(3);
     }
 
     @Test
-    void files_are_written_for_a_violation_and_for_none() throws IOException {
+    void reports_are_written_with_and_without_a_violation() throws IOException {
         for (String initial : List.of("0", "1")) {
             Path page = directory.resolve(initial + ".html");
             Path chart = directory.resolve(initial + ".svg");
@@ -55,7 +57,7 @@ class CheckReportTest {
     }
 
     @Test
-    void a_file_that_cannot_be_written_is_2_and_one_line() throws IOException {
+    void unwritable_report_exits_with_2_and_one_line() throws IOException {
         Path absent = directory.resolve("absent").resolve("page.html");
         assertThat(check("0", "--html", "" + absent)).isEqualTo(2);
         assertThat(err.toString().lines()).containsExactly(absent + ": cannot be written");

@@ -20,7 +20,7 @@ class ConvertCommandTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void a_history_is_taken_to_each_notation() throws IOException {
+    void converts_a_history_to_each_format() throws IOException {
         String json = """
                 {"process":0,"type":"invoke","f":"put","key":"k","value":"v"}
                 {"process":0,"type":"ok","f":"put","key":"k","value":"v"}
@@ -38,7 +38,7 @@ class ConvertCommandTest {
     }
 
     @Test
-    void for_knossos_a_client_that_lost_an_answer_goes_on_under_a_new_number() throws IOException {
+    void edn_renumbers_a_client_after_an_indeterminate_operation() throws IOException {
         String lost = """
                 {:process 0 :type :invoke :f :read} {:process 0 :type :info :f :read} {:process 0 :type :invoke :f :read}
                 """;
@@ -47,25 +47,25 @@ class ConvertCommandTest {
     }
 
     @Test
-    void what_cannot_be_taken_there_is_refused_in_one_line() throws IOException {
+    void unconvertible_history_is_rejected_in_one_line() throws IOException {
         convert("{:process 0 :type :invoke :f :put :value [\"k\" \"v\"]}", "porcupine");
         convert("[", "edn");
         assertThat(err.toString().lines())
                 .containsExactly(
-                        "ariadne: porcupine's log has answered put, append and get alone, not event 0, :put UNKNOWN",
+                        "ariadne: porcupine's log supports only successful put, append and get, not event 0, :put UNKNOWN",
                         "ariadne: " + directory.resolve("history") + ":1:1: '[' is never closed");
     }
 
     @Test
-    void what_is_no_file_is_refused_in_one_line() {
+    void missing_file_is_rejected_in_one_line() {
         assertThat(run(directory, new PrintWriter(out), "json")).isEqualTo(2);
         assertThat(err.toString().lines())
                 .containsExactly("ariadne: " + directory
-                        + ": a directory without history.edn; give the file that holds the history");
+                        + ": the directory has no history.edn; pass the file that contains the history");
     }
 
     @Test
-    void an_output_that_takes_no_more_is_told() throws IOException {
+    void failed_output_is_reported() throws IOException {
         Path file = Files.writeString(directory.resolve("history"), "{:process 0 :type :invoke :f :read}");
         Writer full = new Writer() {
             @Override

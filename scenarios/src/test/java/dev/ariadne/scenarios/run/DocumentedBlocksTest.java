@@ -59,6 +59,9 @@ class DocumentedBlocksTest {
                     architecture.md |  raft | drawing
                     bugs.md | git apply | ExplainedBugsTest
                     bugs.md | summary: | PlantedBugTest
+                    checking.md | @SimTest | RecordedHistoryTest
+                    checking.md | Recorder | RecorderExamplesTest
+                    checking.md | class Tickets | RecorderExamplesTest
                     checking.md | {:process | ShownExamplesTest
                     checking.md | $ ./ariadne check | ShownExamplesTest
                     checking.md | History | ShownExamplesTest
@@ -104,6 +107,7 @@ class DocumentedBlocksTest {
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
                     simulation.md | mvn test | ScenarioTest
+                    transactions.md | Recorder | RecorderExamplesTest
                     transactions.md | $ ./ariadne check | ShownExamplesTest
                     transactions.md | {:process | ShownExamplesTest
                     transactions.md | TransactionHistory | ShownExamplesTest

@@ -41,7 +41,7 @@ class HistoryCasesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = TABLE)
-    void a_user_is_told(String file, String arguments, int exitCode, String words) {
+    void check_gives_the_expected_result(String file, String arguments, int exitCode, String words) {
         assumeTrue(Files.exists(CASES), "no cases: there is no " + CASES);
         StringWriter out = new StringWriter();
         CommandLine line = new CommandLine(new CheckCommand())

@@ -38,13 +38,14 @@ class ShownExamplesTest {
         return blocks(page).stream()
                 .filter(block -> block.language().equals(language))
                 .map(DocumentedBlock::text)
+                .filter(text -> !text.contains("new Recorder()")) // RecorderExamplesTest runs these
                 .findFirst()
                 .orElseThrow();
     }
 
     /** The files that the pages speak of. */
     private Map<String, String> histories() throws IOException {
-        String stale = blocks("docs/checking.md").get(0).text();
+        String stale = code("docs/checking.md", "");
         Files.writeString(directory.resolve("stale.edn"), stale);
         Files.writeString(directory.resolve("skew.edn"), WRITE_SKEW);
         return Map.of("docs/checking.md", stale, "docs/transactions.md", WRITE_SKEW);

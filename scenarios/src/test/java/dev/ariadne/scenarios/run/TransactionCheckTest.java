@@ -38,7 +38,7 @@ class TransactionCheckTest {
     }
 
     @Test
-    void a_write_skew_is_1_with_the_reason_for_each_edge() throws IOException {
+    void write_skew_exits_with_1_and_explains_each_edge() throws IOException {
         assertThat(check(WRITE_SKEW, "--model", "list-append")).isEqualTo(1);
         assertThat(out.toString().lines())
                 .startsWith(
@@ -51,7 +51,7 @@ class TransactionCheckTest {
     }
 
     @Test
-    void versions_in_a_circle_have_Elles_name() throws IOException {
+    void cyclic_versions_have_the_name_that_elle_uses() throws IOException {
         String history = """
                 {:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:w :x 2]]}
                 {:process 1, :type :invoke, :f :txn, :value [[:r :x nil] [:w :x 1]]}
@@ -65,14 +65,14 @@ class TransactionCheckTest {
     }
 
     @Test
-    void a_weaker_level_allows_it() throws IOException {
+    void weaker_level_allows_write_skew() throws IOException {
         assertThat(check(WRITE_SKEW, "--model", "list-append", "--level", "snapshot-isolation"))
                 .isZero();
         assertThat(out.toString()).startsWith("snapshot-isolation\n");
     }
 
     @Test
-    void pages_and_data_are_written() throws IOException {
+    void html_and_json_reports_are_written() throws IOException {
         Path page = directory.resolve("page.html");
         Path data = directory.resolve("data.json");
         check(WRITE_SKEW, "--model", "list-append", "--html", page.toString(), "--json", data.toString());
@@ -81,7 +81,7 @@ class TransactionCheckTest {
     }
 
     @Test
-    void times_that_go_back_are_told_everywhere_and_can_be_followed() throws IOException {
+    void backward_times_are_reported_in_every_format_and_can_be_sorted() throws IOException {
         String history = """
                 {:process 0, :type :invoke, :f :txn, :time 3, :value [[:r :x nil]]}
                 {:process 0, :type :ok,     :f :txn, :time 4, :value [[:r :x []]]}
@@ -100,13 +100,13 @@ class TransactionCheckTest {
     }
 
     @Test
-    void a_history_with_nothing_committed_is_3() throws IOException {
+    void history_without_a_commit_exits_with_3() throws IOException {
         assertThat(check("", "--model", "list-append")).isEqualTo(3);
         assertThat(out.toString()).contains("no transaction is committed");
     }
 
     @Test
-    void a_refusal_names_the_cause_and_the_way_out() throws IOException {
+    void rejection_names_the_cause_and_the_remedy() throws IOException {
         assertThat(check(WRITE_SKEW, "--model", "rw-register")).isEqualTo(2);
         assertThat(check(WRITE_SKEW.replace(":y 1", ":x 1"), "--model", "list-append"))
                 .isEqualTo(2);
@@ -118,12 +118,12 @@ class TransactionCheckTest {
         assertThat(err.toString().lines())
                 .satisfiesExactly(
                         line -> assertThat(line)
-                                .endsWith("registers have no :append; --model list-append judges lists"),
-                        line -> assertThat(line).endsWith("append each element to a key only once, a retry included"),
-                        line -> assertThat(line).endsWith("--model list-append does"),
+                                .endsWith("registers have no :append; use --model list-append for lists"),
+                        line -> assertThat(line).endsWith("append each element to a key only once, even when retrying"),
+                        line -> assertThat(line).endsWith("use --model list-append"),
                         line -> assertThat(line)
-                                .startsWith("--level is for list-append and rw-register, ")
-                                .endsWith("; not for register serializable"),
+                                .startsWith("--level supports list-append, rw-register, ")
+                                .endsWith(", not register serializable"),
                         line -> assertThat(line)
                                 .startsWith("no consistency model 'good'; there are read-uncommitted, "));
     }

@@ -6,26 +6,26 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Strongly connected components, in one pass and without recursion (Tarjan 1972, in the form of Pearce 2016 that needs one number a
- * node).
+ * Finds strongly connected components in one pass without recursion (Tarjan 1972, in the variant of Pearce 2016 that
+ * needs one number per node).
  *
- * <p>Where time counts, there is a node for each beginning of a transaction, which leads to that transaction and to the next
- * beginning; the end of a transaction leads to the first beginning after it. So two edges a transaction stand for all pairs that
- * time has in order.
+ * <p>For real time, each invocation has a node with edges to its transaction and to the next invocation. A transaction
+ * has an edge to the first invocation after its completion. A constant number of edges per transaction thus represents
+ * the whole real-time order.
  */
 final class Components {
     private final Digraph graph;
 
-    /** Only components with two nodes below this count; what lies above only connects them. */
+    /** Nodes below this number are members, and a component needs two of them. The other nodes only connect members. */
     private final int members;
 
     /**
-     * By node: 0 before it is visited; while its component is open, the lowest visit that it is known to reach, counted from 1;
-     * afterwards the number of its component, which is above all visits.
+     * For each node: 0 if it is unvisited, the lowest visit number that it reaches while its component is open, and
+     * afterwards the component's number, which is greater than all visit numbers.
      */
     private final int[] rank;
 
-    /** Nodes whose component is still open and that are not its first one. */
+    /** The nodes of open components, except their roots. */
     private final Ints pending = new Ints(64);
 
     private final Ints path = new Ints(64);
@@ -43,7 +43,10 @@ final class Components {
         this.component = Integer.MAX_VALUE;
     }
 
-    /** The components with at least two members, each in ascending order; in order of their first members. */
+    /**
+     * Returns the components with at least two members. Each is in ascending order, and they are sorted by their first
+     * members.
+     */
     List<int[]> find() {
         for (int node = 0; node < graph.nodes(); node++) {
             if (rank[node] == 0) {
@@ -77,7 +80,7 @@ final class Components {
             }
             rank[node] = lowest;
             if (next >= 0) {
-                cursors.set(top, cursor - 1); // looked at again when it is ranked
+                cursors.set(top, cursor - 1); // revisit this edge once its target has a rank
                 enter(next);
             } else {
                 path.truncate(top);
@@ -87,7 +90,7 @@ final class Components {
         }
     }
 
-    /** The node that the edge of that number leads to; -1 after the last. */
+    /** Returns the target of a node's edge number {@code cursor}, or -1 after the last edge. */
     private int successor(int node, int cursor) {
         int nodes = graph.nodes();
         if (node >= nodes) {

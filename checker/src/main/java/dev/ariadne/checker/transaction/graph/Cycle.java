@@ -3,10 +3,10 @@ package dev.ariadne.checker.transaction.graph;
 import java.util.List;
 
 /**
- * Transactions each of which comes before the next one, and the last before the first.
+ * A dependency cycle: each transaction precedes the next, and the last precedes the first.
  *
- * @param transactions their numbers, the first to begin in front
- * @param dependencies why each comes before the next
+ * @param transactions the transactions' numbers, starting with the one that was invoked first
+ * @param dependencies the dependency from each transaction to the next
  */
 public record Cycle(List<Integer> transactions, List<Dependency> dependencies) {
     public Cycle {
@@ -14,12 +14,12 @@ public record Cycle(List<Integer> transactions, List<Dependency> dependencies) {
         dependencies = List.copyOf(dependencies);
     }
 
-    /** The class of its dependencies, those from time left out. */
+    /** Returns the cycle's class, ignoring process and real-time edges. */
     public CycleClass kind() {
         return CycleClass.of(dependencies);
     }
 
-    /** The time that it needs. */
+    /** Returns the kind of time on which the cycle relies. */
     public Graph.Time time() {
         if (dependencies.contains(Dependency.REALTIME)) {
             return Graph.Time.REALTIME;

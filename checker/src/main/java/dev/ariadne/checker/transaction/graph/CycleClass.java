@@ -2,27 +2,27 @@ package dev.ariadne.checker.transaction.graph;
 
 import java.util.List;
 
-/** The kinds of cycles that isolation levels forbid, worst first, by the dependencies they are made of (Adya 1999). */
+/** The classes of cycles that isolation levels forbid, worst first, defined by their dependencies (Adya 1999). */
 public enum CycleClass {
-    /** Only ww. */
+    /** Only ww edges. */
     G0,
-    /** ww and wr, at least one of them wr. */
+    /** Only ww and wr edges, with at least one wr. */
     G1C,
-    /** Exactly one rw. */
+    /** Exactly one rw edge. */
     G_SINGLE,
-    /** Several rw, no two of them next to each other. */
+    /** Several rw edges, none of them adjacent. */
     G_NONADJACENT,
-    /** Several rw, two of them next to each other. */
+    /** Several rw edges, with at least two adjacent. */
     G2;
 
     private static final int APART = 1;
     private static final int SEVERAL = 2;
     private static final int TIMED = 4;
 
-    /** How many states a path can be in. */
+    /** The number of states of the automaton that recognises a cycle's class. */
     static final int STATES = 8;
 
-    /** The class of a cycle, each of its transactions with its dependency to the next one; time counts as neither. */
+    /** Classifies a cycle by its edges. Process and real-time edges count as neither wr nor rw. */
     static CycleClass of(List<Dependency> cycle) {
         int antidependencies = 0;
         boolean adjacent = false;
@@ -40,7 +40,7 @@ public enum CycleClass {
         return antidependencies == 1 ? G_SINGLE : reads ? G1C : G0;
     }
 
-    /** The kind of edge with which a path begins that is to become such a cycle. */
+    /** Returns the kind of edge with which a search for this class starts. */
     Dependency first() {
         return switch (this) {
             case G0 -> Dependency.WW;
@@ -49,12 +49,12 @@ public enum CycleClass {
         };
     }
 
-    /** The state of a path after its first edge. */
+    /** Returns the automaton's state after the first edge. */
     int begin() {
         return this == G_NONADJACENT || this == G2 ? APART : 0;
     }
 
-    /** The state after another edge, or -1 if no such cycle goes on so. */
+    /** Returns the state after another edge, or -1 if no cycle of this class continues that way. */
     int step(int state, int kind) {
         boolean apart = (state & APART) != 0;
         return switch (this) {
@@ -66,12 +66,15 @@ public enum CycleClass {
                 }
                 yield (kind > 2 ? state | TIMED : state) & ~APART;
             }
-            // the second edge is the rw beside the first one
+            // The second edge must be the adjacent rw edge.
             case G2 -> apart && kind != 2 ? -1 : (kind > 2 ? state | TIMED : state) & ~APART;
         };
     }
 
-    /** Whether a path that is back where it began is such a cycle, with an edge from time if it is to have one. */
+    /**
+     * Returns whether a closed path in this state belongs to this class, and has a time edge if {@code timed} requires
+     * one.
+     */
     boolean ends(int state, boolean timed) {
         if (timed && (state & TIMED) == 0) {
             return false;

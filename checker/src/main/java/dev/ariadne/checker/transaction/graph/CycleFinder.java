@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The shortest cycle of each class in each component of a graph, the worst classes first. A class that another one implies, which was
- * found in the same component, is not looked for.
+ * Finds the shortest cycle of each class in each component, worst class first. It skips a class that is implied by one
+ * already found in the same component.
  */
 public final class CycleFinder {
-    /** So many edges are looked at for each class in a component. */
+    /** The maximum number of edges to examine for each class in a component. */
     private static final long STEPS_MAX = 20_000_000;
 
-    /** Components above this size are first asked whether they can have such a cycle. */
+    /** Larger components are first tested for whether they can contain a cycle of the class. */
     private static final int SMALL = 12;
 
     private static final int CYCLES_MAX = 1_000;
@@ -30,7 +30,7 @@ public final class CycleFinder {
         this.steps = steps;
     }
 
-    /** The cycles in the components that the graph has with that time. */
+    /** Finds the cycles in the given components, which must have been computed for the same {@code time}. */
     public static List<Cycle> find(Graph graph, Time time, List<int[]> components) {
         CycleFinder finder = new CycleFinder(time, STEPS_MAX);
         int[] successors = time == Time.PROCESS ? graph.successors() : new int[0];
@@ -58,7 +58,7 @@ public final class CycleFinder {
         }
     }
 
-    /** Looks for all classes but those already implied, and returns those implied now. */
+    /** Searches for every class that is not yet implied, and returns the classes that are implied afterwards. */
     private Set<CycleClass> search(
             Region region, CycleSearch search, boolean timed, Set<CycleClass> implied, Map<Layers, Boolean> known) {
         Set<CycleClass> now = EnumSet.noneOf(CycleClass.class);

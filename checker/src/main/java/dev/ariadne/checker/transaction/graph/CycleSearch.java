@@ -9,29 +9,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shortest cycle of a class in a region: breadth first over transactions and what the path has passed, from every transaction at
- * which such a cycle can begin, no path being followed that is as long as a cycle that is known.
+ * Finds the shortest cycle of a class in a region. It searches breadth-first over pairs of transaction and automaton
+ * state, from every possible start, and abandons paths that are as long as the best known cycle.
  */
 final class CycleSearch {
     private final Region region;
 
-    /** So many edges may be looked at. */
+    /** The maximum number of edges to examine. */
     private final long budget;
 
     private long steps;
 
-    /** By node and state: the last start from which it was reached, counted from 1. */
+    /** For each node and state, the last start from which it was reached, plus 1. */
     private int[] reached = new int[0];
 
-    /** By junction and state: the node from which it was reached first. */
+    /** For each junction and state, the node from which it was first reached. */
     private int[] passed = new int[0];
 
-    /** By transaction: the last one that it was marked to come after, for a better reason than time. */
+    /** Marks the transactions that have a data dependency on the current one, using the stamp {@link #relation}. */
     private int[] related = new int[0];
 
     private int relation;
 
-    /** Nodes in the order in which they are reached, each with its state, and with the place of the one before it. */
+    /** The nodes with their states, in the order reached. {@link #origins} has the index of each one's predecessor. */
     private final Ints queue = new Ints(64);
 
     private final Ints origins = new Ints(64);
@@ -40,7 +40,7 @@ final class CycleSearch {
     private boolean timed;
     private int origin;
 
-    /** The place of the last node of a cycle that is closed, or -1. */
+    /** The queue index of the last node of a closed cycle, or -1. */
     private int closed;
 
     CycleSearch(Region region, long budget) {
@@ -48,7 +48,7 @@ final class CycleSearch {
         this.budget = budget;
     }
 
-    /** The shortest such cycle that was found, with an edge from time if {@code withTime}; null if there was none. */
+    /** Returns the shortest cycle found, or null. It has a time edge if {@code withTime} is true. */
     @Nullable
     Cycle shortest(CycleClass wanted, boolean withTime) {
         kind = wanted;
@@ -75,7 +75,7 @@ final class CycleSearch {
         return best;
     }
 
-    /** A cycle through the first transaction, of whatever class; null if there is none within the budget. */
+    /** Returns a cycle of any class through the first transaction, or null if none is found within the budget. */
     @Nullable
     Cycle any() {
         steps = 0;
@@ -123,7 +123,7 @@ final class CycleSearch {
             }
         }
         int levelEnd = queue.size();
-        int length = 2; // of a cycle that the next edge closes
+        int length = 2; // the length of a cycle that the next edge would close
         for (int at = 0; at < queue.size() && length <= longest && steps < budget; at++) {
             if (at == levelEnd) {
                 levelEnd = queue.size();
@@ -139,7 +139,7 @@ final class CycleSearch {
         return null;
     }
 
-    /** Reaches a node; a junction is not one of the path, so that what it leads to is reached at once. */
+    /** Visits a node. A junction is not part of the path, so its targets are visited immediately. */
     private void reach(int node, int state, int from) {
         int place = node * CycleClass.STATES + state;
         boolean again = reached[place] == origin + 1;
@@ -153,7 +153,7 @@ final class CycleSearch {
         }
         int before = from < 0 ? origin : queue.get(from) / CycleClass.STATES;
         if (again) {
-            // all but the one that came first were reached then
+            // the first visit reached every target except its own source
             int first = passed[place];
             if (first != before && region.isTarget(node, first)) {
                 arrive(first, state, from);
@@ -198,7 +198,7 @@ final class CycleSearch {
         }
     }
 
-    /** To all that come later, unless there is a better reason why they do. */
+    /** Follows the time edges to later transactions, except to those with a data dependency. */
     private void followTime(int node, int state, int at) {
         if (state < 0) {
             return;
@@ -220,7 +220,7 @@ final class CycleSearch {
         }
     }
 
-    /** Marks all that a node leads to, through junctions too, as related to a transaction. */
+    /** Marks every target of a node, also through junctions, as dependent on a transaction. */
     private void mark(int node, int transaction) {
         relation += node == transaction ? 1 : 0;
         for (int edge = region.start(node); edge < region.end(node); edge++) {
@@ -243,7 +243,7 @@ final class CycleSearch {
         return path;
     }
 
-    /** The shortest cycle of the wanted class in a closed walk, which may pass a transaction twice. */
+    /** Returns the shortest simple cycle of the wanted class within a closed walk. */
     private @Nullable Cycle simple(List<Integer> walk) {
         Map<Integer, Integer> places = new LinkedHashMap<>();
         List<Integer> open = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** All dependencies of a history: which cycles they have, and which levels forbid one of those. */
+/** The dependency graph of a history, with queries for its cycles and for the levels that they violate. */
 public final class Dependencies {
     private final Graph graph;
     private final Map<Time, List<int[]>> components = new EnumMap<>(Time.class);
@@ -16,12 +16,12 @@ public final class Dependencies {
         this.graph = Graph.of(edges);
     }
 
-    /** True if there are no cycles: there is an order that respects all dependencies, with what time adds to them. */
+    /** Returns whether the dependencies, together with the given kind of time, have no cycle. */
     public boolean acyclic(Time time) {
         return inGraph(time).isEmpty();
     }
 
-    /** The transactions that are on cycles, those together that are on cycles with each other. */
+    /** Returns the strongly connected components that contain cycles, as transaction numbers. */
     public List<int[]> components(Time time) {
         List<int[]> components = new ArrayList<>();
         for (int[] component : inGraph(time)) {
@@ -30,7 +30,7 @@ public final class Dependencies {
         return components;
     }
 
-    /** The same by their numbers in the graph. */
+    /** Like {@link #components}, as node numbers of the graph. */
     private List<int[]> inGraph(Time asked) {
         Time time = asked.in(graph.history());
         List<int[]> known = components.get(time);
@@ -38,34 +38,37 @@ public final class Dependencies {
             boolean none = time != Time.REALTIME
                     && components.containsKey(Time.REALTIME)
                     && inGraph(Time.REALTIME).isEmpty();
-            known = none ? List.of() : graph.components(time); // real time has the order of processes in it
+            known = none ? List.of() : graph.components(time); // real time includes process order
             components.put(time, known);
         }
         return known;
     }
 
-    /** The shortest cycles of each class. */
+    /** Returns the shortest cycles of each class. */
     public List<Cycle> cycles(Time asked) {
         Time time = asked.in(graph.history());
         return CycleFinder.find(graph, time, inGraph(time));
     }
 
-    /** True if what each transaction wrote can have been installed in one order. */
+    /** Returns whether there is no write cycle (G0). */
     public boolean readUncommitted(Time time) {
         return !hasCycle(time, Layers.READ_UNCOMMITTED);
     }
 
-    /** True if information flows in one direction only. */
+    /** Returns whether there is no circular information flow (G1c). */
     public boolean readCommitted(Time time) {
         return !hasCycle(time, Layers.READ_COMMITTED);
     }
 
-    /** True if each transaction can have read a snapshot that is the beginning of one order of all. */
+    /** Returns whether each transaction can have read a prefix of one total commit order. */
     public boolean prefix(Time time) {
         return !hasCycle(time, Layers.PREFIX);
     }
 
-    /** True if in addition none wrote what another one had written since its snapshot. */
+    /**
+     * Like {@link #prefix}, and also requires that no transaction wrote a key that another had written since its
+     * snapshot.
+     */
     public boolean snapshotIsolation(Time time) {
         return !hasCycle(time, Layers.SNAPSHOT_ISOLATION);
     }

@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Why one transaction comes before another, the strongest reason first. Where a pair has several, the first one counts: a cycle is
- * as bad as it can be shown to be.
+ * The reasons why one transaction precedes another, strongest first. If a pair has several, the strongest counts, so
+ * that a cycle is classified as the worst anomaly that it proves.
  */
 public enum Dependency {
-    /** The second installed the version that directly follows one of the first. */
+    /** The second transaction installed the version directly after one of the first. */
     WW(0),
-    /** The second read a version of the first. */
+    /** The second transaction read a version that the first wrote. */
     WR(1),
-    /** The first read the version that one of the second directly replaced. */
+    /** The second transaction directly replaced a version that the first read. */
     RW(2),
-    /** The same process ran one after the other. */
+    /** One process ran both transactions, in this order. */
     PROCESS(3),
-    /** The first had ended before the second began. */
+    /** The first transaction completed before the second was invoked. */
     REALTIME(4);
 
     private static final List<Dependency> ALL = List.of(values());
 
-    /** Its number in graphs. */
+    /** The code of this kind in packed edges. */
     final int code;
 
     Dependency(int code) {
@@ -32,7 +32,7 @@ public enum Dependency {
         return ALL.get(code);
     }
 
-    /** Its name in results of Elle. */
+    /** Returns the name that Elle uses in its results. */
     public String title() {
         return name().toLowerCase(Locale.ROOT);
     }

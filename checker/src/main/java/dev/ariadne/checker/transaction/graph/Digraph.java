@@ -3,18 +3,19 @@ package dev.ariadne.checker.transaction.graph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directed graph in arrays.
+ * A directed graph in compressed sparse row form.
  *
- * @param nodes how many nodes have edges written out
- * @param start by node: its first edge; one more at the end
- * @param edges by edge: where it leads, shifted to the left
- * @param shift by how many bits
- * @param after by node, of the first nodes: it comes before all nodes from there on, of those first ones; null if time does not count
- * @param next by node, of the first nodes: one more node that it comes before, or -1; null if there are none
+ * @param nodes the number of nodes with explicit edges
+ * @param start the first edge of each node, followed by the total number of edges
+ * @param edges the target of each edge, shifted left
+ * @param shift the number of bits by which targets are shifted
+ * @param after for each of the first nodes, the lowest of those nodes that follows it in real time; null without real
+ *     time
+ * @param next for each of the first nodes, one additional successor or -1; null if there are none
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares graphs
+@SuppressWarnings("ArrayRecordComponent") // graphs are never compared
 record Digraph(int nodes, int[] start, int[] edges, int shift, int @Nullable [] after, int @Nullable [] next) {
-    /** How many nodes have a place in time. */
+    /** Returns the number of nodes that take part in the real-time order. */
     int timed() {
         return after == null ? 0 : after.length;
     }

@@ -3,10 +3,10 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.Ints;
 
 /**
- * Edges in the order in which they are found.
+ * Collects edges in the order in which they are found.
  *
- * <p>Nodes are the transactions of a scope, from 0, and after them junctions: where each of many transactions comes before each of many others,
- * for the same reason, a junction between them saves the edges of all pairs.
+ * <p>The nodes are the transactions of a scope, numbered from 0, followed by junctions. If each of many transactions
+ * precedes each of many others for the same reason, a junction between them avoids a quadratic number of edges.
  */
 public final class EdgeList {
     static final int KIND_BITS = 2;
@@ -16,10 +16,10 @@ public final class EdgeList {
     private int junctions;
     private final Ints from;
 
-    /** The node that an edge leads to, and its kind in the last two bits. */
+    /** The target of each edge, with the edge's kind in the lowest two bits. */
     private final Ints to;
 
-    /** No edges yet, and room for so many. */
+    /** Creates an empty list with an initial capacity. */
     public EdgeList(Scope scope, int room) {
         this.scope = scope;
         this.transactions = scope.history().size();
@@ -28,8 +28,8 @@ public final class EdgeList {
     }
 
     /**
-     * Adds an edge of kind ww, wr or rw between transactions, by their numbers in the history, or junctions; one from a transaction to
-     * itself says nothing and is left out, and so is one that leaves the scope.
+     * Adds a ww, wr or rw edge between junctions or transactions, which are given by their numbers in the history.
+     * Self-edges and edges that leave the scope are ignored.
      */
     public void add(int first, int second, Dependency kind) {
         int begin = node(first);
@@ -44,7 +44,7 @@ public final class EdgeList {
         return number < transactions ? scope.number(number) : number - transactions + scope.size();
     }
 
-    /** A new junction; edges to it and from it are all of one kind. */
+    /** Creates a junction. All edges to and from it must be of one kind. */
     public int junction() {
         return transactions + junctions++;
     }

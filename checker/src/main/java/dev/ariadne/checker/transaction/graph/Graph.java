@@ -3,21 +3,21 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
- * The dependencies between the transactions of a history, by the transaction that comes first, with what time says beside them.
+ * The dependency graph of a history, as adjacency lists with implicit time edges.
  *
- * <p>Time needs no edges of its own. Transactions are numbered as they began, so those that began after the end of one are all from
- * some number on.
+ * <p>Real time needs no explicit edges. Transactions are numbered in order of invocation, so those invoked after a
+ * given completion are all transactions from some number on.
  */
 public final class Graph {
-    /** Which edges that come from time belong to the graph. */
+    /** The time edges that the graph includes. */
     public enum Time {
         NONE,
-        /** From each transaction of a process that is committed to its next one. */
+        /** From each committed transaction to the next committed one of its process. */
         PROCESS,
-        /** From each transaction that is committed to those that began after its end. */
+        /** From each committed transaction to all that were invoked after it completed. */
         REALTIME;
 
-        /** As much of it as a history has. */
+        /** Returns this kind of time, or process order if the history has no real time. */
         public Time in(TransactionHistory history) {
             return this == REALTIME && !history.timed() ? PROCESS : this;
         }
@@ -27,13 +27,15 @@ public final class Graph {
     private final int transactions;
     private final int nodes;
 
-    /** By node: its first edge. */
+    /** The first edge of each node. */
     private final int[] start;
 
-    /** By edge: where it leads, and its kind in the last bits. */
+    /** The target of each edge, with the edge's kind in the lowest bits. */
     private final int[] edges;
 
-    /** By transaction: the first that began after its end; the number of transactions if there is none, or it is not committed. */
+    /**
+     * For each transaction, the first one invoked after it committed, or the number of transactions if there is none.
+     */
     private final int[] after;
 
     private Graph(EdgeList list) {
@@ -61,7 +63,7 @@ public final class Graph {
         for (int i = 0; i < nodes; i++) {
             start[i + 1] += start[i];
         }
-        for (int i = size - 1; i >= 0; i--) { // the end of a node's edges moves to its start
+        for (int i = size - 1; i >= 0; i--) { // each node's end index moves down to its start
             int from = list.from(i);
             edges[--start[from + 1]] = list.packed(i);
         }
@@ -73,17 +75,16 @@ public final class Graph {
         return scope.history();
     }
 
-    /** The number in the history of one of its transactions. */
+    /** Converts a node number to the transaction's number in the history. */
     int transaction(int number) {
         return scope.transaction(number);
     }
 
-    /** How many transactions there are. */
     public int transactions() {
         return transactions;
     }
 
-    /** Transactions and junctions. */
+    /** Returns the number of transactions and junctions. */
     int nodes() {
         return nodes;
     }
@@ -104,12 +105,14 @@ public final class Graph {
         return edges[edge] & (1 << EdgeList.KIND_BITS) - 1;
     }
 
-    /** The first transaction that began after the end of this one; their number if there is none. */
+    /**
+     * Returns the first transaction invoked after this one committed, or the number of transactions if there is none.
+     */
     int after(int transaction) {
         return after[transaction];
     }
 
-    /** By transaction: the next one of the same process, both being committed; -1 if there is none. */
+    /** Returns, for each committed transaction, the next committed one of its process, or -1. */
     int[] successors() {
         int[] next = new int[transactions];
         int[] last = new int[history().processCount()];
@@ -129,8 +132,8 @@ public final class Graph {
     }
 
     /**
-     * The transactions that lie on cycles, those that are on cycles with each other together; numbers ascend in each. Without
-     * any, there is an order of all transactions that respects all edges.
+     * Returns the strongly connected components that contain cycles, each in ascending order. If there are none, some
+     * order of all transactions respects every edge.
      */
     public java.util.List<int[]> components(Time time) {
         Digraph digraph = new Digraph(

@@ -3,26 +3,30 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.Ints;
 
 /**
- * Whether a region has cycles that a level forbids, found by components alone. The level says which edges may follow which: there
- * are two copies of each transaction, one for paths that may go on by an antidependency and one for those that may not.
+ * Decides whether a region has a cycle that a level forbids, using only strongly connected components. A level
+ * restricts which edges may follow each other, so each transaction has two copies: a free one for paths that may
+ * continue with an antidependency, and a bound one for paths that may not.
  */
 enum Layers {
-    /** Only ww. */
+    /** Cycles of ww edges. */
     READ_UNCOMMITTED,
-    /** ww and wr. */
+    /** Cycles of ww and wr edges. */
     READ_COMMITTED,
-    /** An rw may follow only a wr, or time: what it does not see was there when it took its snapshot. */
+    /**
+     * Cycles in which an rw edge follows only a wr or time edge, so that the missed write must have been in the
+     * snapshot.
+     */
     PREFIX,
-    /** An rw may follow everything but an rw. */
+    /** Cycles in which an rw edge never follows another rw edge. */
     SNAPSHOT_ISOLATION,
-    /** All. */
+    /** All cycles. */
     SERIALIZABLE;
 
     private static final int STOP = -1;
     private static final int FREE = 0;
     private static final int BOUND = 1;
 
-    /** Where an edge of that kind leads from a free copy. */
+    /** Returns the copy to which an edge of this kind leads from a free copy. */
     private int step(int kind) {
         return switch (this) {
             case READ_UNCOMMITTED -> kind == 0 ? FREE : STOP;
@@ -33,13 +37,13 @@ enum Layers {
         };
     }
 
-    /** True if there is such a cycle. */
+    /** Returns whether the region has such a cycle. */
     boolean hasCycle(Region region) {
         boolean two = this == PREFIX || this == SNAPSHOT_ISOLATION;
         int copies = two ? 2 : 1;
         int members = region.size();
         int nodes = region.nodes();
-        // members free, members bound, junctions free, junctions bound
+        // Node numbering: free members, bound members, free junctions, bound junctions.
         Ints start = new Ints(copies * nodes + 1);
         Ints edges = new Ints(copies * nodes);
         for (int copy = 0; copy < copies; copy++) {
@@ -77,7 +81,7 @@ enum Layers {
         }
         if (copy == BOUND) {
             if (region.after(node) < members) {
-                // as from the free copy: the moments are nodes behind all others
+                // as for the free copy; the invocation nodes come after all others
                 edges.add(copies * region.nodes() + region.after(node));
             }
             if (region.next(node) >= 0) {

@@ -7,9 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The part of a graph between the transactions of one component, which have numbers of their own here, from 0 in the same order.
- */
+/** The subgraph of one component. Its transactions, the members, are renumbered from 0 in the same order. */
 final class Region {
     private static final int KIND_BITS = 3;
     private static final int EDGES_MAX = 1 << 20;
@@ -17,15 +15,15 @@ final class Region {
     private final Graph graph;
     private final int[] members;
 
-    /** Number by junction, the members coming first. */
+    /** The local number of each junction. Junctions come after the members. */
     private final Map<Integer, Integer> junctions = new LinkedHashMap<>();
 
     private final int[] start;
 
-    /** By node in order of targets, and then of kinds: where an edge leads, and its kind. */
+    /** The target and kind of each edge. A node's edges are sorted by target and then by kind. */
     private final int[] edges;
 
-    /** By member: the first that began after its end; their number if there is none. */
+    /** For each member, the first member invoked after it completed, or the number of members if there is none. */
     private final int @Nullable [] after;
 
     private final int @Nullable [] next;
@@ -39,7 +37,7 @@ final class Region {
             starts.add(targets.size());
             addEdges(member, targets);
         }
-        Integer[] nodes = junctions.keySet().toArray(new Integer[0]); // no junction leads to another
+        Integer[] nodes = junctions.keySet().toArray(new Integer[0]); // no junction has an edge to another junction
         for (int junction : nodes) {
             starts.add(targets.size());
             addEdges(junction, targets);
@@ -87,7 +85,7 @@ final class Region {
         }
     }
 
-    /** Whether the edges of all pairs that a junction stands for can be written out. */
+    /** Returns whether a junction is small enough to be expanded into direct edges. */
     private boolean isSmall(int junction) {
         return (long) (graph.end(junction) - graph.start(junction)) * members.length < EDGES_MAX;
     }
@@ -103,12 +101,12 @@ final class Region {
         return members.length;
     }
 
-    /** Members and junctions. */
+    /** Returns the number of members and junctions. */
     int nodes() {
         return start.length - 1;
     }
 
-    /** The number in the history of a member. */
+    /** Converts a member's number to the transaction's number in the history. */
     int transaction(int index) {
         return graph.transaction(members[index]);
     }
@@ -121,7 +119,7 @@ final class Region {
         return start[node + 1];
     }
 
-    /** Whether an edge is the one with the strongest reason of those with the same ends. */
+    /** Returns whether an edge is the strongest of those with the same ends. */
     boolean counts(int edge, int node) {
         return edge == start[node] || target(edge - 1) != target(edge);
     }
@@ -134,12 +132,15 @@ final class Region {
         return edges[edge] & (1 << KIND_BITS) - 1;
     }
 
-    /** The first member that began after this one had ended; their number if there is none or time does not count. */
+    /**
+     * Returns the first member invoked after this one completed, or the number of members if there is none or no real
+     * time.
+     */
     int after(int member) {
         return after == null ? members.length : after[member];
     }
 
-    /** The next member of the process, or -1. */
+    /** Returns the next member of the same process, or -1. */
     int next(int member) {
         return next == null ? -1 : next[member];
     }
@@ -152,7 +153,7 @@ final class Region {
         return next;
     }
 
-    /** Whether an edge that is written out leads from one node to another. */
+    /** Returns whether there is an explicit edge from one node to another. */
     boolean isTarget(int node, int other) {
         for (int edge = start[node]; edge < start[node + 1]; edge++) {
             if (target(edge) == other) {
@@ -162,12 +163,12 @@ final class Region {
         return false;
     }
 
-    /** Whether one member comes directly before another. */
+    /** Returns whether one member directly precedes another. */
     boolean leads(int first, int second) {
         return data(first, second) != null || next(first) == second || after(first) <= second;
     }
 
-    /** Why one member comes directly before another, which it does. */
+    /** Returns the dependency from one member to another, which must exist. */
     Dependency between(int first, int second) {
         Dependency data = data(first, second);
         if (data != null) {

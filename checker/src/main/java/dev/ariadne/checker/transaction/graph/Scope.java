@@ -3,15 +3,15 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions of a history that a graph is about, numbered anew from 0 in the same order. */
+/** The subset of a history's transactions that a graph covers, renumbered from 0 in the same order. */
 public final class Scope {
     private final TransactionHistory history;
     private final int size;
 
-    /** Their numbers in the history; null if it is all of them. */
+    /** The members' numbers in the history, or null if the scope has all transactions. */
     private final int @Nullable [] members;
 
-    /** By transaction: its number here, plus 1; 0 if it is none of them. */
+    /** For each transaction, its number in the scope plus 1, or 0 if it is not a member. */
     private final int @Nullable [] numbers;
 
     private Scope(TransactionHistory history, int size, int @Nullable [] members, int @Nullable [] numbers) {
@@ -21,12 +21,12 @@ public final class Scope {
         this.numbers = numbers;
     }
 
-    /** All transactions. */
+    /** Returns the scope of all transactions. */
     public static Scope all(TransactionHistory history) {
         return new Scope(history, history.size(), null, null);
     }
 
-    /** Some of them, in ascending order. */
+    /** Returns the scope of the given transactions, which must be in ascending order. */
     public static Scope of(TransactionHistory history, int... members) {
         int[] numbers = new int[members.length == 0 ? 0 : history.size()];
         for (int i = 0; i < members.length; i++) {
@@ -39,29 +39,28 @@ public final class Scope {
         return history;
     }
 
-    /** How many there are. */
     public int size() {
         return size;
     }
 
-    /** The number in the history of the one that has this number here. */
+    /** Converts a number in the scope to the transaction's number in the history. */
     public int transaction(int number) {
         return members == null ? number : members[number];
     }
 
-    /** The number here of a transaction, or -1. */
+    /** Returns a transaction's number in the scope, or -1. */
     int number(int transaction) {
         return numbers == null ? transaction : numbers[transaction] - 1;
     }
 
-    /** The first that began after the end of this one; their number if there is none, or it is not committed. */
+    /** Returns the first member invoked after this one committed, or the size of the scope if there is none. */
     int after(int number) {
         int transaction = transaction(number);
         if (!history.ok(transaction)) {
             return size;
         }
         int end = history.ended(transaction);
-        int before = number; // began before the end
+        int before = number; // invariant: this member was invoked before the completion
         int step = 1;
         while (before + step < size && history.invoked(transaction(before + step)) < end) {
             before += step;

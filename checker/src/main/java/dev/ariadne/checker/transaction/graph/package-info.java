@@ -1,4 +1,6 @@
-/** Graphs of dependencies between transactions, their strongly connected components, and the shortest cycles in those. */
+/**
+ * Dependency graphs of transactions, their strongly connected components, and the shortest cycles in those components.
+ */
 @NullMarked
 package dev.ariadne.checker.transaction.graph;
 

@@ -2,12 +2,12 @@ package dev.ariadne.checker.transaction.history;
 
 import java.util.Arrays;
 
-/** A list of ints that grows at its end. */
+/** A growable list of ints. */
 public final class Ints {
     private int[] values;
     private int size;
 
-    /** A list with room for so many before it has to grow. */
+    /** Creates an empty list with an initial capacity. */
     public Ints(int room) {
         values = new int[Math.max(8, room)];
     }
@@ -31,12 +31,11 @@ public final class Ints {
         return size;
     }
 
-    /** Forgets all from there on. */
+    /** Shortens the list to {@code length} elements. */
     public void truncate(int length) {
         size = length;
     }
 
-    /** A copy of what is in it. */
     public int[] toArray() {
         return Arrays.copyOf(values, size);
     }

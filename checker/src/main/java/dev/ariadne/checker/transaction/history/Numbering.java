@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers for names, in the order in which they come up. Integers of any type are taken for {@code Long}. */
+/** Numbers names in order of first use. Integers of any type are treated as {@code Long}. */
 final class Numbering {
-    /** Small integers have their number here, plus 1; all others are in {@link #others}. */
+    /** The number of each small integer, plus 1. All other names are in {@link #others}. */
     private int[] small = new int[64];
 
     private static final int SMALL_MAX = 1 << 24;

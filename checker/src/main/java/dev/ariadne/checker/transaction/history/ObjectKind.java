@@ -1,10 +1,10 @@
 package dev.ariadne.checker.transaction.history;
 
-/** What the objects are that transactions read and write. */
+/** The kind of object that transactions read and write. */
 public enum ObjectKind {
-    /** Lists that only grow: a read returns all elements, which tells in which order they were appended. */
+    /** Append-only lists. A read returns all elements, which reveals the order of the appends. */
     LIST_APPEND("list-append"),
-    /** Registers: a read returns the last value, and each value is written once. */
+    /** Registers. A read returns the last value, and each value is written only once. */
     RW_REGISTER("rw-register");
 
     private final String title;
@@ -13,7 +13,7 @@ public enum ObjectKind {
         this.title = title;
     }
 
-    /** Its name on the command line, which is Elle's. */
+    /** Returns the name used on the command line and by Elle. */
     public String title() {
         return title;
     }

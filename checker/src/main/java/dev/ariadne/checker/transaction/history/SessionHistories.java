@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories that know sessions and no time: registers as Plume, PolySI and AWDIT write them, a line {@code w(key,value,session,transaction)}
- * or {@code r(…)} for each step, and as DBCop does, as text and as JSON.
+ * Reads register histories that have sessions but no times. It supports DBCop's text and JSON, and the format of Plume,
+ * PolySI and AWDIT, which has a line {@code w(key,value,session,transaction)} or {@code r(…)} for each step.
  */
 final class SessionHistories {
     private static final Pattern PLUME = Pattern.compile("([rw])\\((-?\\d+),(-?\\d+),(-?\\d+),(-?\\d+)\\)");
@@ -21,21 +21,21 @@ final class SessionHistories {
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final Pattern DBCOP_STEP = Pattern.compile("([A-Za-z_]\\w*)(:=|==)(\\d+|\\?)");
 
-    /** A step; a read of null found nothing. */
+    /** A step. A read with a null value found the register empty. */
     private record Step(boolean read, Object key, @Nullable Object value) {}
 
     private record Transaction(List<Step> steps, boolean committed) {}
 
     private final String source;
 
-    /** By name of the session, in the order in which it ran them. */
+    /** The transactions of each session, in order. */
     private final Map<Object, List<Transaction>> sessions = new LinkedHashMap<>();
 
     private SessionHistories(String source) {
         this.source = source;
     }
 
-    /** Whether a text that begins so has one of those forms. */
+    /** Returns whether the start of a text matches one of these formats. */
     static boolean has(String beginning) {
         String begin = beginning.stripLeading();
         return PLUME.matcher(begin).lookingAt() || isDbcop(begin) || begin.contains("\"events\"");
@@ -46,7 +46,7 @@ final class SessionHistories {
                 || (begin.startsWith("[") && DBCOP_STEP.matcher(begin).find());
     }
 
-    /** The transactions in a text of one of those forms. */
+    /** Parses a text in one of these formats. */
     static TransactionHistory read(String source, String text) {
         SessionHistories sessions = new SessionHistories(source);
         String begin = text.stripLeading();
@@ -61,7 +61,7 @@ final class SessionHistories {
     }
 
     private IllegalArgumentException error(int line, String text, String wanted) {
-        return new IllegalArgumentException("line " + line + ": wanted " + wanted + ", found '"
+        return new IllegalArgumentException("line " + line + ": expected " + wanted + ", found '"
                 + (text.length() > 60 ? text.substring(0, 60) + "…" : text) + "'");
     }
 
@@ -92,7 +92,7 @@ final class SessionHistories {
         zeroIsNothing();
     }
 
-    /** Where nobody writes 0 to a key, that is what it holds in the beginning. */
+    /** Treats 0 as the initial value of every key to which 0 is never written. */
     private void zeroIsNothing() {
         List<Object> written = sessions.values().stream()
                 .flatMap(List::stream)
@@ -172,17 +172,18 @@ final class SessionHistories {
         if (value instanceof List<?> list) {
             return list;
         }
-        throw new IllegalArgumentException("sessions are lists of {\"events\":[…],\"committed\":true}");
+        throw new IllegalArgumentException("a session must be a list of {\"events\":[…],\"committed\":true}");
     }
 
     private Map<?, ?> map(@Nullable Object value) {
         if (value instanceof Map<?, ?> map && !map.isEmpty()) {
             return map;
         }
-        throw new IllegalArgumentException("a step is {\"Read\":{\"variable\":0,\"version\":1}} or {\"Write\":{…}}");
+        throw new IllegalArgumentException(
+                "a step must be {\"Read\":{\"variable\":0,\"version\":1}} or {\"Write\":{…}}");
     }
 
-    /** All sessions at once, a transaction of each at a time. */
+    /** Interleaves the sessions in rounds of one transaction each. */
     private TransactionHistory history() {
         TransactionRecorder recorder = new TransactionRecorder(ObjectKind.RW_REGISTER);
         recorder.withoutTime();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
-/** The bytes of a text, a buffer at a time; what was read since a mark stays together. */
+/** A buffered byte stream. Bytes read since {@link #mark()} stay in the buffer. */
 final class TextBuffer {
     static final int END = -1;
     private static final int BUFFER = 1 << 16;
@@ -14,19 +14,19 @@ final class TextBuffer {
     private int at;
     private int limit;
 
-    /** What has to stay in the buffer begins here; -1 if nothing has to. */
+    /** The offset of the first byte to keep, or -1. */
     private int mark = -1;
 
     TextBuffer(InputStream in) {
         this.in = in;
     }
 
-    /** The next byte, or {@link #END}. */
+    /** Returns the next byte, or {@link #END}. */
     int peek() throws IOException {
         return at < limit || fill() ? buffer[at] & 0xff : END;
     }
 
-    /** The byte so many behind the next one, or {@link #END}. */
+    /** Returns the byte {@code offset} places after the next one, or {@link #END}. */
     int ahead(int offset) throws IOException {
         while (at + offset >= limit) {
             if (!fill()) {
@@ -40,7 +40,7 @@ final class TextBuffer {
         at++;
     }
 
-    /** Takes digits, of which there is at least one, as a number; -1 if it has more than nine. */
+    /** Consumes one or more digits and returns their value, or -1 if there are more than nine. */
     int digits() throws IOException {
         int number = 0;
         int count = 0;
@@ -58,7 +58,7 @@ final class TextBuffer {
         }
     }
 
-    /** Takes digits as a number; one that is too large for a long comes out as some other. */
+    /** Consumes digits and returns their value, which overflows if it is too large for a long. */
     long number() throws IOException {
         long number = 0;
         for (int c = peek(); c >= '0' && c <= '9'; c = peek()) {
@@ -72,7 +72,7 @@ final class TextBuffer {
         mark = at;
     }
 
-    /** What was taken since the mark, which is then gone. */
+    /** Returns the bytes consumed since the mark, and clears the mark. */
     byte[] taken() {
         byte[] taken = Arrays.copyOfRange(buffer, mark, at);
         mark = -1;

@@ -9,19 +9,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions in order of invocation, and the steps of which they are made. Immutable.
+ * An immutable history of transactions in order of invocation, with their steps.
  *
- * <p>All is in arrays of numbers, so that a million transactions take some ten million ints. The steps of a transaction lie side
- * by side, those of the transaction that ended first in front. A read of a list has its elements in one array with all others.
+ * <p>All data is in int arrays, so a million transactions take about ten million ints. A transaction's steps are
+ * contiguous, and are stored in order of completion. The elements of all list reads share one array.
  */
 public final class TransactionHistory {
-    /** {@link #ended} of a transaction that never did. */
+    /** The result of {@link #ended} for a transaction that never completed. */
     public static final int NEVER = Integer.MAX_VALUE;
 
-    /** {@link #value} of a read of which nobody knows the answer. */
+    /** The {@link #value} of a read whose result is unknown. */
     public static final int UNKNOWN = -1;
 
-    /** {@link #value} of a register that has no value yet. */
+    /** The {@link #value} of a read that found a register empty. */
     public static final int NIL = -2;
 
     private static final byte OK = 0;
@@ -36,20 +36,20 @@ public final class TransactionHistory {
     private final int[] invoked;
     private final int[] ended;
 
-    /** By transaction: its first step, and the one after its last. */
+    /** The first step of each transaction. {@link #to} has the step after its last. */
     private final int[] from;
 
     private final int[] to;
 
-    /** By step: the key of a write, or the complement of the key of a read. */
+    /** The key of each step, which is complemented for a read. */
     private final int[] keys;
 
     private final int[] values;
 
-    /** By step: the transaction. */
+    /** The transaction of each step. */
     private final int[] owners;
 
-    /** Reads of lists, one after another: the length, then the elements. */
+    /** The results of list reads, each as its length followed by its elements. */
     private final int[] elements;
 
     private final List<String> remarks;
@@ -94,22 +94,22 @@ public final class TransactionHistory {
         return kind;
     }
 
-    /** Whether events are in the order of time; if not, only those of the same process are. */
+    /** Returns whether events are in real-time order. If not, only the order within each process is known. */
     public boolean timed() {
         return timed;
     }
 
-    /** What its reader should know of how it was read, as sentences. */
+    /** Returns messages for the user about how the history was read. */
     public List<String> remarks() {
         return remarks;
     }
 
-    /** How many transactions there are; they are numbered from 0. */
+    /** Returns the number of transactions. They are numbered from 0. */
     public int size() {
         return size;
     }
 
-    /** Number of the process, from 0 in order of appearance. */
+    /** Returns the number of a transaction's process. Processes are numbered from 0 in order of appearance. */
     public int process(int transaction) {
         return processes[transaction];
     }
@@ -131,22 +131,22 @@ public final class TransactionHistory {
         };
     }
 
-    /** True if it has answered that it is committed. */
+    /** Returns whether the transaction's commit was acknowledged. */
     public boolean ok(int transaction) {
         return outcomes[transaction] == OK;
     }
 
-    /** True if it is certain that it did not happen. */
+    /** Returns whether the transaction certainly aborted. */
     public boolean failed(int transaction) {
         return outcomes[transaction] == FAILED;
     }
 
-    /** The event at which it began. */
+    /** Returns the transaction's invocation event. */
     public int invoked(int transaction) {
         return invoked[transaction];
     }
 
-    /** The event at which its client learned how it ended, or {@link #NEVER}. */
+    /** Returns the transaction's completion event, or {@link #NEVER}. */
     public int ended(int transaction) {
         return ended[transaction];
     }
@@ -155,12 +155,12 @@ public final class TransactionHistory {
         return from[transaction];
     }
 
-    /** The step after its last one. */
+    /** Returns the step after the transaction's last one. */
     public int stepsEnd(int transaction) {
         return to[transaction];
     }
 
-    /** How many steps there are in all. */
+    /** Returns the total number of steps. */
     public int steps() {
         return keys.length;
     }
@@ -173,7 +173,7 @@ public final class TransactionHistory {
         return keys[step] < 0;
     }
 
-    /** Number of the key, from 0. */
+    /** Returns the number of a step's key, from 0. */
     public int key(int step) {
         int key = keys[step];
         return key < 0 ? ~key : key;
@@ -188,8 +188,8 @@ public final class TransactionHistory {
     }
 
     /**
-     * Number of the value written, or read from a register; of a read of a list, where its elements are. {@link #UNKNOWN} if nobody
-     * knows what was read.
+     * Returns the number of the value that a step wrote or read from a register. For a list read, it returns a handle
+     * for {@link #length} and {@link #element}. It returns {@link #UNKNOWN} for a read whose result is unknown.
      */
     public int value(int step) {
         return values[step];
@@ -199,7 +199,7 @@ public final class TransactionHistory {
         return value == NIL ? null : valueNames.name(value);
     }
 
-    /** How many elements a read of a list returned, whose value is {@code list}. */
+    /** Returns the length of the list read whose {@link #value} is {@code list}. */
     public int length(int list) {
         return elements[list];
     }
@@ -208,14 +208,14 @@ public final class TransactionHistory {
         return elements[list + 1 + index];
     }
 
-    /** How many elements at the beginning two lists have in common. */
+    /** Returns the length of the common prefix of two lists. */
     public int commonPrefix(int list, int other) {
         int shorter = Math.min(elements[list], elements[other]);
         int differs = Arrays.mismatch(elements, list + 1, list + 1 + shorter, elements, other + 1, other + 1 + shorter);
         return differs < 0 ? shorter : differs;
     }
 
-    /** What a step read or wrote, as the recorder had it. */
+    /** Returns the value that a step read or wrote, as it was recorded. */
     public @Nullable Object argument(int step) {
         int value = values[step];
         if (value == UNKNOWN) {

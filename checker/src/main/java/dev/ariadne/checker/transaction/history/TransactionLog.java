@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes transactions down step by step while several are open, as clients run them. Tell a write before it is sent: others may see it
- * before its own client hears that it is committed. Not thread-safe; callers on several threads take a lock.
+ * Records the steps of concurrent transactions as clients run them. Record a write before sending it, because others
+ * may see it before its own commit is acknowledged. This class is not thread-safe.
  */
 public final class TransactionLog {
     private record Step(
@@ -19,31 +19,31 @@ public final class TransactionLog {
 
     private final TransactionRecorder recorder;
 
-    /** By number: the steps of those that have not ended. */
+    /** The steps of each open transaction. */
     private final Map<Integer, List<Step>> open = new TreeMap<>();
 
     public TransactionLog(ObjectKind kind) {
         recorder = new TransactionRecorder(kind);
     }
 
-    /** A process begins a transaction, which gets the number that is returned. */
+    /** Begins a transaction and returns its number. */
     public int begin(Object process) {
         int transaction = recorder.invoke(process);
         open.put(transaction, new ArrayList<>());
         return transaction;
     }
 
-    /** A transaction read a value, or the list of all elements; null if there was none. */
+    /** Records a read of a register's value or a list's elements. Null means that the key was absent. */
     public void read(int transaction, Object key, @Nullable Object value) {
         steps(transaction).add(new Step(true, key, value));
     }
 
-    /** A transaction is about to write a value, or to append it. */
+    /** Records a write or append that is about to be sent. */
     public void write(int transaction, Object key, Object value) {
         steps(transaction).add(new Step(false, key, value));
     }
 
-    /** The client learns how a transaction ended. */
+    /** Records a transaction's outcome. */
     public void end(int transaction, Outcome outcome) {
         List<Step> steps = steps(transaction);
         open.remove(transaction);
@@ -69,7 +69,7 @@ public final class TransactionLog {
         }
     }
 
-    /** What happened so far; what is open may or may not take effect. */
+    /** Returns the history so far. Open transactions are indeterminate. */
     public TransactionHistory history() {
         int steps = recorder.steps();
         open.forEach((transaction, told) -> {

@@ -19,12 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes transactions from histories of operations. The value of an operation is a list of steps: {@code [:r key value]}, {@code
- * [:append key element]} and {@code [:w key value]}, with names that are keywords or strings. What was read stands in the completion;
- * a read in a transaction that did not end {@code :ok} tells something only if it is not nil.
+ * Extracts transactions from histories of operations. An operation's value is a list of steps: {@code [:r key value]},
+ * {@code [:append key element]} or {@code [:w key value]}, with keywords or strings as names. Read results are in the
+ * completion. In a transaction that did not end with {@code :ok}, a read of nil has an unknown result.
  */
 public final class TransactionReader {
-    /** So many bytes tell which form a file has. */
+    /** The number of bytes used to detect a file's format. */
     private static final int BEGINNING = 4096;
 
     private final TransactionRecorder recorder;
@@ -36,21 +36,21 @@ public final class TransactionReader {
     }
 
     /**
-     * The transactions in a file, in one of the forms that {@link JepsenReader} reads; of events only {@code :process}, {@code :type}
-     * and {@code :value} matter. Of registers also {@code w(key,value,session,transaction)}, a line for each step, as Plume has it, and
-     * DBCop's text and JSON.
+     * Reads the transactions in a file, in any format of {@link JepsenReader}. Only {@code :process}, {@code :type} and
+     * {@code :value} are required. Register histories may also be in DBCop's text or JSON, or in Plume's format, with a
+     * line {@code w(key,value,session,transaction)} for each step.
      */
     public static TransactionHistory read(Path file, ObjectKind kind) throws IOException {
         return read(file, kind, false);
     }
 
-    /** The same; {@code byTime} puts events in order of their times. */
+    /** Like {@link #read(Path, ObjectKind)}, and sorts the events by time if {@code byTime} is true. */
     public static TransactionHistory read(Path file, ObjectKind kind, boolean byTime) throws IOException {
         if (Files.isRegularFile(file) && !byTime) {
             try (InputStream in = Files.newInputStream(file)) {
-                return PlainText.read(in, kind);
-            } catch (PlainText.UnusualException e) {
-                // the slower readers know more, and say what is wrong
+                return FastReader.read(in, kind);
+            } catch (FastReader.UnusualException e) {
+                // The general readers below handle more forms, and report errors.
             }
             TransactionHistory sessions = kind == ObjectKind.RW_REGISTER ? sessions(file) : null;
             if (sessions != null) {
@@ -60,7 +60,7 @@ public final class TransactionReader {
         return of(JepsenReader.record(file, false, byTime), kind);
     }
 
-    /** The transactions of a file that knows sessions and no time; null if it has another form. */
+    /** Reads a file that has sessions but no times. Returns null if the file has a different format. */
     private static @Nullable TransactionHistory sessions(Path file) throws IOException {
         String beginning;
         try (InputStream in = Files.newInputStream(file)) {
@@ -69,12 +69,12 @@ public final class TransactionReader {
         return SessionHistories.has(beginning) ? SessionHistories.read(file.toString(), Files.readString(file)) : null;
     }
 
-    /** The transactions of a history; IllegalArgumentException if an operation is none. */
+    /** Converts a history. Throws IllegalArgumentException if an operation is not a transaction. */
     public static TransactionHistory of(History history, ObjectKind kind) {
         return of(new Recording(history, List.of()), kind);
     }
 
-    /** The same, with what is to be said of how it was read. */
+    /** Like {@link #of(History, ObjectKind)}, and keeps the remarks on how the history was read. */
     public static TransactionHistory of(Recording recording, ObjectKind kind) {
         TransactionReader reader = new TransactionReader(kind);
         reader.recorder.remarks = recording.remarks();
@@ -126,13 +126,13 @@ public final class TransactionReader {
     private void steps(Operation operation) {
         Object value = operation.ok() ? operation.output() : operation.input();
         if (!(value instanceof List<?> steps)) {
-            throw malformed(operation, "a transaction is a list of steps, not " + EdnWriter.excerpt(value));
+            throw malformed(operation, "a transaction must be a list of steps, not " + EdnWriter.excerpt(value));
         }
         for (Object each : steps) {
             if (!(each instanceof List<?> step) || step.size() != 3) {
                 throw malformed(
                         operation,
-                        "a step is [:r key value] or [" + write() + " key value], not " + EdnWriter.excerpt(each));
+                        "a step must be [:r key value] or [" + write() + " key value], not " + EdnWriter.excerpt(each));
             }
             step(operation, step);
         }
@@ -153,25 +153,26 @@ public final class TransactionReader {
                     throw malformed(
                             operation,
                             "a read of a list returned " + EdnWriter.excerpt(value)
-                                    + "; --model rw-register judges registers");
+                                    + "; use --model rw-register for registers");
                 } else {
                     recorder.read(key, value);
                 }
             }
             case "append" -> {
                 if (kind != ObjectKind.LIST_APPEND) {
-                    throw malformed(operation, "registers have no :append; --model list-append judges lists");
+                    throw malformed(operation, "registers have no :append; use --model list-append for lists");
                 }
                 recorder.write(key, value);
             }
             case "w", "write" -> {
                 if (kind != ObjectKind.RW_REGISTER) {
-                    throw malformed(operation, "lists have no :w; --model rw-register judges registers");
+                    throw malformed(operation, "lists have no :w; use --model rw-register for registers");
                 }
                 recorder.write(key, value);
             }
             default ->
-                throw malformed(operation, "a step is :r or " + write() + ", not " + EdnWriter.excerpt(step.get(0)));
+                throw malformed(
+                        operation, "a step must be :r or " + write() + ", not " + EdnWriter.excerpt(step.get(0)));
         }
     }
 

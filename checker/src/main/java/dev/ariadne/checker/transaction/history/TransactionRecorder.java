@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes transactions down while they happen. The order of the calls is the order of the events: call {@link #invoke} before a
- * transaction begins, and when it has ended say what it read and wrote, step by step, and then {@link #complete} how it ended:
+ * Records transactions whose steps are known when they complete. The order of the calls is the order of the events.
+ * Call {@link #invoke} before a transaction begins. When it has ended, record its steps and then call
+ * {@link #complete}:
  *
  * <pre>{@code
  * TransactionRecorder recorder = new TransactionRecorder(ObjectKind.LIST_APPEND);
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * recorder.complete(id, Outcome.OK);
  * }</pre>
  *
- * Not thread-safe; callers on several threads take a lock.
+ * <p>This class is not thread-safe. For blocking clients, {@link dev.ariadne.checker.history.Recorder#transaction} is
+ * simpler.
  */
 public final class TransactionRecorder {
     private static final int NOT_ENDED = -1;
@@ -55,7 +57,7 @@ public final class TransactionRecorder {
         this.kind = kind;
     }
 
-    /** A process begins a transaction, which gets the number that is returned. */
+    /** Begins a transaction and returns its number. */
     public int invoke(@Nullable Object process) {
         return begin(processNames.number(process));
     }
@@ -69,7 +71,7 @@ public final class TransactionRecorder {
         return begin(number);
     }
 
-    /** The same by the process's number. */
+    /** Begins a transaction of the process with the given number. */
     int begin(int process) {
         int transaction = processes.size();
         processes.add(process);
@@ -84,20 +86,24 @@ public final class TransactionRecorder {
         return transaction;
     }
 
-    /** The next step of the transaction that ends next wrote {@code value}, or appended it. */
+    /** Adds a write or append to the transaction that completes next. */
     public void write(@Nullable Object key, @Nullable Object value) {
         keys.add(keyNames.number(key));
         values.add(valueNames.number(value));
     }
 
-    /** The next step of the transaction that ends next read {@code value}: a register's, or the list of all elements; null if there was none. */
+    /**
+     * Adds a read of a register's value or a list's elements to the transaction that completes next. Null means that
+     * the key was absent.
+     */
     public void read(@Nullable Object key, @Nullable Object value) {
         keys.add(~keyNames.number(key));
         if (kind == ObjectKind.RW_REGISTER) {
             values.add(value == null ? TransactionHistory.NIL : valueNames.number(value));
             return;
         }
-        checkArgument(value == null || value instanceof List<?>, "a read of a list returned %s, which is none", value);
+        checkArgument(
+                value == null || value instanceof List<?>, "a read of a list returned %s, which is not a list", value);
         List<?> list = value == null ? List.of() : (List<?>) value;
         values.add(elements.size());
         elements.add(list.size());
@@ -106,50 +112,50 @@ public final class TransactionRecorder {
         }
     }
 
-    /** The next step of the transaction that ends next was a read of which nobody knows the answer. */
+    /** Adds a read with an unknown result to the transaction that completes next. */
     public void readUnknown(@Nullable Object key) {
         keys.add(~keyNames.number(key));
         values.add(TransactionHistory.UNKNOWN);
     }
 
-    /** A transaction ends; its steps are those told since another one ended. */
+    /** Completes a transaction. Its steps are those added since the previous completion. */
     public void complete(int transaction, Outcome outcome) {
         end(transaction, outcome, events++);
     }
 
-    /** Nobody will hear of a transaction any more; its steps are those told since another one ended. */
+    /** Ends a transaction that will never complete. Its steps are those added since the previous completion. */
     public void abandon(int transaction) {
         end(transaction, Outcome.UNKNOWN, TransactionHistory.NEVER);
     }
 
-    /** Adds a step by its numbers, as {@link TransactionHistory} has them. */
+    /** Adds a step in the encoding of {@link TransactionHistory}. */
     void step(int key, int value) {
         keys.add(key);
         values.add(value);
     }
 
-    /** Begins a list of that length and returns where it is; its elements are added to {@link #elements}. */
+    /** Starts a list of the given length and returns its handle. The caller adds its elements to {@link #elements}. */
     int list(int length) {
         elements.add(length);
         return elements.size() - 1;
     }
 
-    /** Only the order of each process's own transactions is known, not when they were in time. */
+    /** Declares that only the order within each process is known, and not real time. */
     public void withoutTime() {
         timed = false;
     }
 
-    /** Leaves out the number of an event that is no transaction's. */
+    /** Skips an event number, for an event that does not belong to a transaction. */
     public void skipEvent() {
         events++;
     }
 
-    /** How many steps were told. */
+    /** Returns the number of steps recorded. */
     int steps() {
         return keys.size();
     }
 
-    /** Takes back that some transactions were abandoned, which were the last to end, and all steps but so many. */
+    /** Reopens the most recently abandoned transactions, and keeps only the first {@code steps} steps. */
     void reopen(Iterable<Integer> transactions, int steps) {
         transactions.forEach(transaction -> ended.set(transaction, NOT_ENDED));
         keys.truncate(steps);
@@ -157,7 +163,7 @@ public final class TransactionRecorder {
         owners.truncate(steps);
     }
 
-    /** The next event has that number, which is none before the one that it would have. */
+    /** Sets the next event number, which must not decrease. */
     void skipTo(int event) {
         checkArgument(event >= events, "event %s after event %s", event, events - 1);
         events = event;
@@ -175,9 +181,9 @@ public final class TransactionRecorder {
         to.set(transaction, owners.size());
     }
 
-    /** What happened so far. Transactions that have not ended may still take effect, but of their steps nothing is known. */
+    /** Returns the history so far. Open transactions are indeterminate and have no known steps. */
     public TransactionHistory history() {
-        checkState(owners.size() == keys.size(), "steps of a transaction that has not ended");
+        checkState(owners.size() == keys.size(), "steps were added without completing their transaction");
         return new TransactionHistory(this);
     }
 }

@@ -2,7 +2,7 @@ package dev.ariadne.checker.transaction.history;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers for values. Integers from 0 to 2³⁰ are their own number, so that most histories need no table. */
+/** Numbers values. An integer from 0 to 2³⁰ is its own number, so most histories need no table. */
 final class ValueNumbering {
     private static final int OWN = 1 << 30;
 

@@ -1,6 +1,6 @@
 /**
- * Histories of transactions as columns of numbers: each step of a transaction is a read or a write of a key, and keys and values
- * are numbered once, when they are recorded.
+ * Histories of transactions in columnar form. Each step of a transaction reads or writes one key, and keys and values
+ * are numbered when they are recorded.
  */
 @NullMarked
 package dev.ariadne.checker.transaction.history;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides which consistency models a history of transactions keeps to. */
+/** Decides which consistency models a history of transactions satisfies. */
 public final class IsolationChecker {
     private final TransactionHistory history;
     private final Inference inference;
@@ -34,7 +34,7 @@ public final class IsolationChecker {
                 history.kind() == ObjectKind.LIST_APPEND ? new ListHistory(history) : new RegisterHistory(history);
     }
 
-    /** Whether {@code history} is one that {@code level} allows, and which models are the strongest that allow it. */
+    /** Decides whether a history satisfies {@code level}, and finds the strongest models that it satisfies. */
     public static IsolationVerdict check(TransactionHistory history, ConsistencyModel level) {
         return new IsolationChecker(history).check(level);
     }
@@ -72,7 +72,10 @@ public final class IsolationChecker {
                 having(decisions, Decision.UNKNOWN));
     }
 
-    /** A contradiction to serializability; it shows no more than that, if a model holds that its kind of cycle would exclude. */
+    /**
+     * Classifies a contradiction to serializability. It becomes G2 if its own cycle class would exclude a model that is
+     * known to hold.
+     */
     private static Occurrence named(Occurrence contradiction, Map<ConsistencyModel, Decision> decisions) {
         Set<ConsistencyModel> excluded =
                 ConsistencyModel.above(contradiction.phenomenon().excluded());
@@ -86,7 +89,7 @@ public final class IsolationChecker {
                 Phenomenon.of(CycleClass.G2, time), contradiction.transactions(), contradiction.reasons(), null, "");
     }
 
-    /** All models that cannot hold with these. */
+    /** Returns every model that the given anomalies violate. */
     private static Set<ConsistencyModel> excluded(List<Occurrence> occurrences) {
         Set<ConsistencyModel> excluded = EnumSet.noneOf(ConsistencyModel.class);
         for (Occurrence occurrence : occurrences) {
@@ -105,7 +108,7 @@ public final class IsolationChecker {
         return having;
     }
 
-    /** Decides the strongest models first, so that a history that is well costs one question. */
+    /** Decides the strongest models first, so that a valid history needs only one check. */
     private Map<ConsistencyModel, Decision> decide(Set<ConsistencyModel> excluded) {
         Map<ConsistencyModel, Decision> decisions = new EnumMap<>(ConsistencyModel.class);
         List<ConsistencyModel> models = ConsistencyModel.DECIDED;
@@ -120,7 +123,7 @@ public final class IsolationChecker {
         return decisions;
     }
 
-    /** Whether a model holds because a stronger one does. */
+    /** Returns whether a model holds because a stronger one does. */
     private static boolean isImplied(ConsistencyModel model, Map<ConsistencyModel, Decision> decisions) {
         for (ConsistencyModel stronger : having(decisions, Decision.HOLDS)) {
             if (stronger.implies(model)) {
@@ -139,7 +142,7 @@ public final class IsolationChecker {
         return false;
     }
 
-    /** What time a model looks at. */
+    /** Returns the kind of time that a model constrains. */
     private static Time time(ConsistencyModel level) {
         if (level.implies(ConsistencyModel.STRONG_READ_UNCOMMITTED)) {
             return Time.REALTIME;

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a history of transactions says of consistency models.
+ * The result of checking a history of transactions.
  *
- * @param history the history
- * @param level the model that was asked for
- * @param decision whether the history is one that the model allows
- * @param occurrences what shows that it is not, the worst first; also what only other models forbid
- * @param strongest the strongest models that hold, of {@link ConsistencyModel#DECIDED}; empty if not even read uncommitted does
- * @param undecided models of those that could not be decided
+ * @param history the history that was checked
+ * @param level the requested model
+ * @param decision whether the history satisfies that model
+ * @param occurrences the anomalies found, worst first, including those that only other models forbid
+ * @param strongest the strongest of the {@link ConsistencyModel#DECIDED} models that hold; empty if not even read
+ *     uncommitted does
+ * @param undecided the models that the search could not decide
  */
 public record IsolationVerdict(
         TransactionHistory history,

@@ -8,8 +8,9 @@ import dev.ariadne.checker.transaction.model.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges transactions while a system runs them. It looks at all that has happened each time that a quarter more has, so that it costs
- * a few checks of the whole history, and a violation is seen soon after it happened. {@link #verdict} looks at once.
+ * Checks transactions while a system runs them. It checks the whole history whenever that has grown by a quarter, so
+ * the total cost is that of a few full checks, and a violation is found soon after it occurs. {@link #verdict} checks
+ * immediately.
  */
 public final class OnlineIsolation {
     private static final int FIRST = 32;
@@ -25,15 +26,15 @@ public final class OnlineIsolation {
         this.level = level;
     }
 
-    /** Where clients say what they do; transactions end by {@link #end}. */
+    /** Returns the log in which clients record their steps. End transactions with {@link #end}, not through the log. */
     public TransactionLog log() {
         return log;
     }
 
     /**
-     * The client learns how a transaction ended.
+     * Records a transaction's outcome.
      *
-     * @return the verdict once the model is known to be broken; null until then
+     * @return the verdict once a violation has been found, and null until then
      */
     public @Nullable IsolationVerdict end(int transaction, Outcome outcome) {
         log.end(transaction, outcome);
@@ -44,7 +45,7 @@ public final class OnlineIsolation {
         return broken;
     }
 
-    /** The verdict on all that has happened; the first that was broken, if one was. */
+    /** Returns the first verdict that found a violation, or else checks the history so far. */
     public IsolationVerdict verdict() {
         if (broken != null) {
             return broken;

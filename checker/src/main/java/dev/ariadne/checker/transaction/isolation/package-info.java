@@ -1,9 +1,9 @@
 /**
- * Isolation of transactions: whether a recorded history of them is one that a database of a consistency model can have produced, and
- * if not, what shows it.
+ * Decides whether a history of transactions satisfies a consistency model, and finds the anomalies if it does not. The
+ * entry point is {@link dev.ariadne.checker.transaction.isolation.IsolationChecker}.
  *
- * <p>After Adya (1999), and Elle (Kingsbury and Alvaro 2020): what was read and written tells which transaction came before which, and
- * each model forbids some cycles. {@link dev.ariadne.checker.transaction.isolation.IsolationChecker} is the way in.
+ * <p>The method follows Adya (1999) and Elle (Kingsbury and Alvaro 2020). Reads and writes reveal dependencies between
+ * transactions, and each model forbids certain cycles of them.
  */
 @NullMarked
 package dev.ariadne.checker.transaction.isolation;

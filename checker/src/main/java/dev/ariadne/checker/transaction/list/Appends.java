@@ -3,19 +3,16 @@ package dev.ariadne.checker.transaction.list;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
-/**
- * The steps that append, by key and element. Each key has a part of one table for itself, so that what is looked up together lies
- * together.
- */
+/** A hash index of append steps by key and element. Each key has its own region of one table, for memory locality. */
 final class Appends {
     private static final int NONE = -1;
 
     private final TransactionHistory history;
 
-    /** By key: where its part begins; the length of each is a power of two. */
+    /** The start of each key's region. The length of a region is a power of two. */
     private final int[] start;
 
-    /** Steps, plus 1; 0 where there is none. */
+    /** Each slot holds a step plus 1, or 0 if it is free. */
     private final int[] slots;
 
     Appends(TransactionHistory history) {
@@ -59,8 +56,7 @@ final class Appends {
         return new IllegalArgumentException(place(first) + " and " + place(second) + " both append "
                 + EdnWriter.excerpt(history.argument(first)) + " to "
                 + EdnWriter.excerpt(history.keyName(history.key(first)))
-                + ": which of them a read saw cannot be told; append each element to a key only once, a retry"
-                + " included");
+                + ", so reads are ambiguous; append each element to a key only once, even when retrying");
     }
 
     private String place(int step) {
@@ -69,7 +65,7 @@ final class Appends {
                 + history.invoked(transaction);
     }
 
-    /** The step that appended an element to a key, or -1. */
+    /** Returns the step that appended an element to a key, or -1. */
     int find(int key, int element) {
         if (start[key] == start[key + 1]) {
             return NONE;
@@ -77,7 +73,7 @@ final class Appends {
         return slots[slot(key, element)] - 1;
     }
 
-    /** The slot of an element, or the free one where it belongs. */
+    /** Returns the slot of an element, or the free slot where it belongs. */
     private int slot(int key, int element) {
         int first = start[key];
         int mask = start[key + 1] - first - 1;

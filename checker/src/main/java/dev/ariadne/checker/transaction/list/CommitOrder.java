@@ -5,38 +5,38 @@ import dev.ariadne.checker.transaction.history.Ints;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
- * An order of all transactions in which time and nearly all dependencies lead forward. Where one leads back, there may be a cycle, and
- * nowhere else: so only the transactions between its two ends are worth a graph.
+ * Orders all transactions so that real time and nearly all dependencies point forward. A cycle must contain a backward
+ * dependency, so only the transactions between the ends of one need to be in the graph.
  *
- * <p>Transactions take their places as they end, each behind those that it depends on and that had begun by then.
+ * <p>Transactions are placed in order of completion, each after those that it depends on and that had begun by then.
  */
 final class CommitOrder {
-    /** The place of a transaction while those that it depends on take theirs. */
+    /** The position of a transaction while its predecessors are being placed. */
     private static final int OPEN = -1;
 
-    /** Instead of a reader: the append before is still to be looked at. */
+    /** A value of {@link #reader} which means that the preceding append has not been examined yet. */
     private static final int WRITER = -1;
 
     private final TransactionHistory history;
     private final Versions versions;
 
-    /** By transaction: its place, from 1; 0 if it has none yet. */
+    /** The position of each transaction, from 1, or 0 if it has none yet. */
     private final int[] places;
 
     private int placed;
 
-    /** The event at which the transaction ended that takes its place now. */
+    /** The completion event of the transaction that is being placed. */
     private int now;
 
-    /** The step of the open transaction that is looked at, and of those that have to come before it, the reader, + 1. */
+    /** The current step of the open transaction. {@link #reader} is the current read that must precede it, plus 1. */
     private int step;
 
     private int reader;
 
-    /** The open transactions that wait for that one, each with its step and reader. */
+    /** The stack of waiting transactions, each with its step and reader. */
     private final Ints waiting = new Ints(64);
 
-    /** Pairs of transactions of which the second ought to come first. */
+    /** Pairs of transactions in which the second should have come first. */
     private final Ints backward = new Ints(0);
 
     private CommitOrder(TransactionHistory history, Versions versions) {
@@ -45,13 +45,13 @@ final class CommitOrder {
         this.places = new int[history.size()];
     }
 
-    /** The transactions that may be on cycles; all of them if nothing is known of time. */
+    /** Returns the transactions that may be on cycles. For a history without real time, that is all of them. */
     static Scope suspects(TransactionHistory history, Versions versions) {
         if (!history.timed()) {
             return Scope.all(history);
         }
         CommitOrder order = new CommitOrder(history, versions);
-        for (int step = 0; step < history.steps(); step++) { // those of who ended first come first
+        for (int step = 0; step < history.steps(); step++) { // steps are stored in order of completion
             order.committed(history.transactionOf(step));
         }
         for (int transaction = 0; transaction < history.size(); transaction++) {
@@ -105,7 +105,7 @@ final class CommitOrder {
         reader = WRITER;
     }
 
-    /** The next one that has to come before a transaction and has no place yet, or -1. */
+    /** Returns the next unplaced predecessor of a transaction, or -1. */
     private int missing(int transaction) {
         int end = history.stepsEnd(transaction);
         for (; step < end; step++) {
@@ -140,12 +140,12 @@ final class CommitOrder {
         return false;
     }
 
-    /** All that have a place between those of a pair that is the wrong way round. */
+    /** Returns the transactions that lie between the ends of some backward dependency. */
     private int[] between() {
         if (backward.size() == 0) {
             return new int[0];
         }
-        int[] pairs = new int[placed + 2]; // by place: how many pairs begin there, less those that ended before
+        int[] pairs = new int[placed + 2]; // per position: pairs that start there minus pairs that just ended
         for (int i = 0; i < backward.size(); i += 2) {
             pairs[places[backward.get(i)]]++;
             pairs[places[backward.get(i + 1)] + 1]--;

@@ -3,15 +3,15 @@ package dev.ariadne.checker.transaction.list;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.order.Accesses;
 
-/** Lists as registers that hold the last element: what a search for an order has to know of them. */
+/** Presents lists to the order search as registers that hold their last element. */
 final class ListAccesses implements Accesses {
     private final TransactionHistory history;
     private final Versions versions;
 
-    /** By transaction: whether somebody saw an append of it. */
+    /** Whether some read saw an append of each transaction. */
     private final boolean[] seen;
 
-    /** By step: whether it is the last append of its transaction to the key. */
+    /** Whether each step is its transaction's last append to the key. */
     private final boolean[] last;
 
     ListAccesses(TransactionHistory history, Versions versions) {
@@ -19,7 +19,7 @@ final class ListAccesses implements Accesses {
         this.versions = versions;
         this.seen = new boolean[history.size()];
         this.last = new boolean[history.steps()];
-        int[] later = new int[history.keyCount()]; // by key: the transaction that is known to append to it, + 1
+        int[] later = new int[history.keyCount()]; // per key: the last transaction found to append to it, plus 1
         for (int step = history.steps() - 1; step >= 0; step--) {
             int transaction = history.transactionOf(step);
             if (!history.isRead(step)) {

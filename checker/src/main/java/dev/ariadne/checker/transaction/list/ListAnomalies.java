@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Anomalies of lists that need no cycle: what a read must not hold, whatever the order of transactions. */
+/** Finds list anomalies that need no cycle: reads that are invalid in any order of the transactions. */
 final class ListAnomalies {
-    /** So many of each phenomenon are told. */
-    private static final int TOLD_MAX = 100;
+    /** The maximum number of occurrences to report for each phenomenon. */
+    private static final int REPORTED_MAX = 100;
 
     private static final int NONE = -1;
 
@@ -28,10 +28,12 @@ final class ListAnomalies {
     private final List<Occurrence> found = new ArrayList<>();
     private final Map<Phenomenon, Integer> count = new EnumMap<>(Phenomenon.class);
 
-    /** Appends that were followed by another one of their transaction to the same key. */
+    /** Appends that their transaction followed with another append to the same key. */
     private final Ints replaced = new Ints(0);
 
-    /** By key: the first and the last step on it, and the last append, of the transaction that is looked at or one before, + 1. */
+    /**
+     * For each key, the first step, last step and last append of the current or an earlier transaction, each plus 1.
+     */
     private final int[] firstTouch;
 
     private final int[] lastTouch;
@@ -47,7 +49,7 @@ final class ListAnomalies {
         this.lastAppend = new int[history.keyCount()];
     }
 
-    /** All of them; {@code suspects} are the transactions that may be on cycles. */
+    /** Returns all such anomalies. {@code suspects} are the transactions that may be on cycles. */
     static List<Occurrence> of(TransactionHistory history, Versions versions, Scope suspects) {
         ListAnomalies anomalies = new ListAnomalies(history, versions);
         if (!versions.clean()) {
@@ -64,7 +66,7 @@ final class ListAnomalies {
 
     private void add(Phenomenon phenomenon, int key, String words, Integer... transactions) {
         futureRead |= phenomenon == Phenomenon.FUTURE_READ;
-        if (count.merge(phenomenon, 1, Integer::sum) <= TOLD_MAX) {
+        if (count.merge(phenomenon, 1, Integer::sum) <= REPORTED_MAX) {
             found.add(new Occurrence(phenomenon, List.of(transactions), List.of(), history.keyName(key), words));
         }
     }
@@ -85,7 +87,7 @@ final class ListAnomalies {
         return EdnWriter.excerpt(history.valueName(element));
     }
 
-    /** Looks at the order of versions: an aborted append that a committed one follows. */
+    /** Finds dirty updates: a committed append that follows an aborted one. */
     private void versions() {
         for (int key = 0; key < history.keyCount(); key++) {
             int aborted = NONE;
@@ -98,7 +100,7 @@ final class ListAnomalies {
                         add(
                                 Phenomenon.DIRTY_UPDATE,
                                 key,
-                                "%2$s appended " + name(append) + " to " + key(key) + " behind " + name(aborted)
+                                "%2$s appended " + name(append) + " to " + key(key) + " after " + name(aborted)
                                         + ", which %1$s had appended before it was aborted",
                                 history.transactionOf(aborted),
                                 history.transactionOf(append));
@@ -109,7 +111,7 @@ final class ListAnomalies {
         }
     }
 
-    /** Looks at reads that disagree with the longest one of their key. */
+    /** Reports reads that disagree with the longest read of their key. */
     private void strays() {
         Ints strays = versions.strays();
         Set<Integer> keys = new LinkedHashSet<>();
@@ -157,11 +159,11 @@ final class ListAnomalies {
             lastAppend[key] = step + 1;
         }
         if (odd) {
-            OwnSteps.check(history, versions, transaction, this::add);
+            InternalConsistency.check(history, versions, transaction, this::add);
         }
     }
 
-    /** Whether a step of a transaction finds a key just as the step before it on that key had left it. */
+    /** Returns whether a step finds a key exactly as the transaction's previous step on that key left it. */
     private boolean follows(int before, int step) {
         int place = versions.place(before);
         return versions.clean()
@@ -169,7 +171,7 @@ final class ListAnomalies {
                 && versions.place(step) == (history.isRead(step) ? place : place + 1);
     }
 
-    /** Two appends of a transaction to a key, one after the other, have to be there in that order. */
+    /** Checks that two appends of one transaction to a key appear in program order. */
     private void order(int first, int second) {
         int place = versions.place(second);
         if (place != Versions.UNSEEN && (versions.place(first) == Versions.UNSEEN || versions.place(first) > place)) {
@@ -184,10 +186,13 @@ final class ListAnomalies {
         }
     }
 
-    /** Looks for versions that two transactions read and then appended to; if all else is well, they are on a cycle with each other. */
+    /**
+     * Finds lost updates: versions that two transactions read and then appended to. Without other anomalies, the two
+     * are on a cycle.
+     */
     private void updates(Scope suspects) {
         Scope scope = versions.clean() && !futureRead ? suspects : Scope.all(history);
-        Map<Integer, Integer> updaters = new LinkedHashMap<>(); // by version
+        Map<Integer, Integer> updaters = new LinkedHashMap<>(); // keyed by version
         Arrays.fill(firstTouch, 0);
         for (int i = 0; i < scope.size(); i++) {
             int transaction = scope.transaction(i);
@@ -207,12 +212,12 @@ final class ListAnomalies {
                 firstTouch[key] = step + 1;
             } else if (!history.isRead(step) && history.isRead(first)) {
                 update(first, transaction, updaters);
-                firstTouch[key] = step + 1; // it has appended to this one
+                firstTouch[key] = step + 1; // the transaction has now appended to this key
             }
         }
     }
 
-    /** A committed transaction read a version, before all else that it did with the key, and then appended. */
+    /** Records that a committed transaction's first access to a key was a read, and that it then appended. */
     private void update(int read, int transaction, Map<Integer, Integer> updaters) {
         int version = versions.place(read);
         Integer other = version == Versions.UNSEEN ? null : updaters.putIfAbsent(version, transaction);
@@ -229,7 +234,7 @@ final class ListAnomalies {
 
     private void reads() {
         int[] aborted = firstAborted();
-        if (versions.clean()) { // all that there can be are intermediate reads
+        if (versions.clean()) { // only intermediate reads are possible
             int[] steps = readsOfReplaced();
             for (int step : steps) {
                 read(step, aborted);
@@ -274,7 +279,7 @@ final class ListAnomalies {
         }
     }
 
-    /** By key: the first version that an aborted transaction installed, or one behind all. */
+    /** Returns, for each key, the first version that an aborted transaction installed, or {@code Integer.MAX_VALUE}. */
     private int[] firstAborted() {
         int[] first = new int[history.keyCount()];
         Arrays.fill(first, Integer.MAX_VALUE);
@@ -298,7 +303,7 @@ final class ListAnomalies {
                 history.transactionOf(read));
     }
 
-    /** Whether the transaction of an append appended to the same key once more. */
+    /** Returns whether an append's transaction later appended to the same key again. */
     private boolean isReplaced(int append) {
         for (int step = append + 1; step < history.stepsEnd(history.transactionOf(append)); step++) {
             if (!history.isRead(step) && history.key(step) == history.key(append)) {
@@ -320,7 +325,7 @@ final class ListAnomalies {
         }
     }
 
-    /** Looks at each element of a read that is no plain beginning of the longest one. */
+    /** Examines each element of a read that is not a plain prefix of the longest read. */
     private void odd(int read) {
         int key = history.key(read);
         int list = history.value(read);
@@ -340,7 +345,7 @@ final class ListAnomalies {
             add(
                     Phenomenon.GARBAGE_READ,
                     key,
-                    "%1$s read " + element(garbage) + " in " + key(key) + ", which nobody appended",
+                    "%1$s read " + element(garbage) + " in " + key(key) + ", which no transaction appended",
                     reader);
         }
         if (twice != null) {

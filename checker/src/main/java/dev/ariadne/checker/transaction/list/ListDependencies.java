@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What must come before what, from the versions of lists, among transactions that may be on cycles. Those that failed are in no
- * dependency.
+ * Derives dependencies from list versions, among the transactions that may be on cycles. Aborted transactions have
+ * none.
  *
- * <p>An append that no read shows comes after all that the longest read shows, and after everyone who read that; nothing is known of
- * the order among such appends.
+ * <p>An append that no read shows comes after everything in the longest read, and after every transaction that read
+ * that version. The order among such appends is unknown.
  */
 final class ListDependencies {
     private static final int FEW = 16;
@@ -23,10 +23,10 @@ final class ListDependencies {
     private final Versions versions;
     private final EdgeList edges;
 
-    /** By key: the appends that no read shows. */
+    /** For each key, the transactions with appends that no read shows. */
     private final Map<Integer, Ints> unseen = new LinkedHashMap<>();
 
-    /** By key: who read all that any read shows, where many appends may have come after that. */
+    /** For each key with many unseen appends, the transactions that read its last known version. */
     private final Map<Integer, Ints> late = new LinkedHashMap<>();
 
     private ListDependencies(TransactionHistory history, Versions versions, Scope scope) {
@@ -47,7 +47,7 @@ final class ListDependencies {
         return dependencies.edges;
     }
 
-    /** True if what a transaction wrote may be there. */
+    /** Returns whether a step exists and its transaction may have committed. */
     private boolean possible(int step) {
         return step >= 0 && !history.failed(history.transactionOf(step));
     }
@@ -116,7 +116,7 @@ final class ListDependencies {
         });
     }
 
-    /** From a reader to those who appended what it did not see. */
+    /** Adds antidependencies from a reader to the transactions whose appends it did not see. */
     private void add(int from, Ints appenders) {
         for (int i = 0; i < appenders.size(); i++) {
             edges.add(from, appenders.get(i), Dependency.RW);

@@ -14,7 +14,7 @@ import dev.ariadne.checker.transaction.order.OrderSearch;
 import dev.ariadne.checker.transaction.order.Snapshots;
 import java.util.List;
 
-/** A history of lists. The order of their versions is known, so that all models are a matter of cycles. */
+/** Inference for list-append histories. The version order is known, so cycles decide every model. */
 public final class ListHistory implements Inference {
     private static final long STEPS_MAX = 200_000_000;
 
@@ -26,7 +26,10 @@ public final class ListHistory implements Inference {
 
     private final Dependencies dependencies;
 
-    /** Finds the versions; IllegalArgumentException if an element was appended twice, so that nothing can be told. */
+    /**
+     * Derives the versions. Throws IllegalArgumentException if an element was appended twice, which makes reads
+     * ambiguous.
+     */
     public ListHistory(TransactionHistory history) {
         this.history = history;
         this.versions = new Versions(history);
@@ -78,8 +81,8 @@ public final class ListHistory implements Inference {
     }
 
     /**
-     * Cycles decide that too, unless there are appends to one key, on a cycle, that no read shows: snapshot isolation wants one of them to
-     * be there before the other one's transaction begins, and which of them has to be searched for.
+     * Cycles decide snapshot isolation too, unless transactions on a cycle have unseen appends to the same key. One of
+     * them must commit before the other begins, and a search has to determine which.
      */
     private Decision snapshotIsolation(Time time) {
         if (!dependencies.snapshotIsolation(time)) {

@@ -6,7 +6,7 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** Tells why one transaction on lists comes before another. */
+/** Explains the dependencies between transactions on lists. */
 final class ListReasons {
     private final TransactionHistory history;
     private final Versions versions;
@@ -16,7 +16,7 @@ final class ListReasons {
         this.versions = versions;
     }
 
-    /** The reason for a dependency of kind ww, wr or rw that there is. */
+    /** Returns the reason for an existing ww, wr or rw dependency. */
     Reason between(int first, int second, Dependency kind) {
         for (int step = history.firstStep(second); step < history.stepsEnd(second); step++) {
             boolean read = history.isRead(step);
@@ -41,7 +41,7 @@ final class ListReasons {
             return null;
         }
         String order = versions.place(append) == Versions.UNSEEN
-                ? ", which no read shows, after the last element that one shows: "
+                ? ", which no read shows, after the last observed element, "
                 : " directly after ";
         return reason(
                 Dependency.WW,

@@ -3,9 +3,9 @@ package dev.ariadne.checker.transaction.list;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
-/** Lists for people to read: of a long one only the end matters, where it differs from others. */
+/** Formats lists for reports. A long list is shortened to its end, which is where it differs from other versions. */
 final class Lists {
-    private static final int TOLD_MAX = 4;
+    private static final int REPORTED_MAX = 4;
 
     private Lists() {}
 
@@ -13,7 +13,7 @@ final class Lists {
         int list = history.value(read);
         int length = history.length(list);
         StringBuilder out = new StringBuilder("[");
-        int first = length <= TOLD_MAX + 1 ? 0 : length - TOLD_MAX;
+        int first = length <= REPORTED_MAX + 1 ? 0 : length - REPORTED_MAX;
         if (first > 0) {
             out.append("… ").append(first).append(" more … ");
         }

@@ -5,11 +5,13 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /**
- * The versions of all lists, in the order in which they were installed: the longest read of a key shows them. Version 0 of a key is
+ * The versions of all lists in installation order, as shown by the longest read of each key. A key's first version is
  * the empty list.
  */
 final class Versions {
-    /** {@link #place} of an append that the longest read does not show, and of a read that ends with such an append. */
+    /**
+     * The {@link #place} of an append that the longest read does not show, and of a read that ends with such an append.
+     */
     static final int UNSEEN = -1;
 
     private static final int NO_READ = -1;
@@ -17,36 +19,39 @@ final class Versions {
     private final TransactionHistory history;
     private final Appends appends;
 
-    /** By key: the longest read of it, as a list of the history; -1 if there is none that is not empty. */
+    /** The longest read of each key, as a list of the history, or -1 if all reads are empty. */
     private final int[] longest;
 
-    /** By key: the step that read that, if there is one. */
+    /** The step of each key's longest read, if it has one. */
     private final int[] longestReads;
 
-    /** By key: its version 0 among the versions of all. */
+    /** The number of each key's first version. */
     private final int[] start;
 
-    /** By key: the last version that its longest read shows. */
+    /** The last version that each key's longest read shows. */
     private final int[] last;
 
-    /** By version: the step that appended its last element; -1 for the empty list and for what nobody appended. */
+    /**
+     * The step that appended each version's last element, or -1 for the empty list and for an element that was never
+     * appended.
+     */
     private final int[] writers;
 
-    /** By step: the version that an append installed or a read returned. */
+    /** The version that each append installed or each read returned. */
     private final int[] places;
 
-    /** Who read a version, as a list from the last one on: by version, and by read. */
+    /** The heads of linked lists of each version's reads, latest first. {@link #readersBefore} has the links. */
     private final int[] lastReaders;
 
     private final int[] readersBefore;
 
-    /** By key: whether the longest read shows each element once, and nothing that nobody appended. */
+    /** Whether each key's longest read has no duplicates and only elements that were appended. */
     private final boolean[] plain;
 
-    /** Reads that are no beginning of the longest read of their key. */
+    /** Reads that are not a prefix of the longest read of their key. */
     private final Ints strays = new Ints(0);
 
-    /** Whether all keys are plain, all reads of them beginnings of the longest ones, and nobody saw what was aborted. */
+    /** Whether all keys are plain, all reads are prefixes of the longest ones, and no read saw an aborted append. */
     private boolean clean = true;
 
     Versions(TransactionHistory history) {
@@ -101,7 +106,7 @@ final class Versions {
         for (int i = 0; i < length; i++) {
             int step = appends.find(key, history.element(longest[key], i));
             if (step >= 0 && places[step] != UNSEEN) {
-                plain[key] = false; // once more
+                plain[key] = false; // a duplicate element
                 continue;
             }
             plain[key] &= step >= 0;
@@ -140,34 +145,37 @@ final class Versions {
         }
     }
 
-    /** The empty list of a key. */
+    /** Returns the version of a key's empty list. */
     int first(int key) {
         return start[key];
     }
 
-    /** The last version of a key that a read shows. */
+    /** Returns the last version of a key that a read shows. */
     int last(int key) {
         return last[key];
     }
 
-    /** How many versions there are. */
+    /** Returns the total number of versions. */
     int size() {
         return writers.length;
     }
 
-    /** The step that installed a version, or -1. */
+    /** Returns the step that installed a version, or -1. */
     int writer(int version) {
         return writers[version];
     }
 
-    /** The version that an append installed or a read returned, or {@link #UNSEEN}. */
+    /** Returns the version that an append installed or a read returned, or {@link #UNSEEN}. */
     int place(int step) {
         return places[step];
     }
 
-    /** Whether two of some transactions appended to one key what no read shows, so that nothing tells which was first. */
+    /**
+     * Returns whether two of the given transactions have unseen appends to the same key, so that their order is
+     * unknown.
+     */
     boolean leavesOpen(Iterable<int[]> transactions) {
-        int[] appender = new int[start.length]; // by key, + 1
+        int[] appender = new int[start.length]; // per key: a transaction plus 1
         for (int[] some : transactions) {
             for (int transaction : some) {
                 for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
@@ -184,27 +192,32 @@ final class Versions {
         return false;
     }
 
-    /** The version that an append comes directly behind; the last that a read shows, if none shows the append. */
+    /**
+     * Returns the version directly before an append. For an unseen append, that is the last version that a read shows.
+     */
     int replaced(int append) {
         return (places[append] == UNSEEN ? last[history.key(append)] + 1 : places[append]) - 1;
     }
 
-    /** The append of another transaction that a read saw last; -1 if it saw none, or an element that nobody appended. */
+    /**
+     * Returns the last append of another transaction that a read saw, or -1 if there is none or the element was never
+     * appended.
+     */
     int source(int read) {
         return places[read] == UNSEEN ? lastWriter(read) : writers[outer(read)];
     }
 
-    /** The last step that read a version, plus 1, or 0. */
+    /** Returns the last step that read a version, plus 1, or 0. */
     int lastReader(int version) {
         return lastReaders[version];
     }
 
-    /** The step that read the same version before a read did, plus 1, or 0. */
+    /** Returns the previous step that read the same version, plus 1, or 0. */
     int readerBefore(int read) {
         return readersBefore[read];
     }
 
-    /** The version that a read shows of what others appended, what its own transaction had appended being left out. */
+    /** Returns the version that a read shows, without its own transaction's trailing appends. */
     int outer(int read) {
         int version = places[read];
         int transaction = history.transactionOf(read);
@@ -214,22 +227,22 @@ final class Versions {
         return version;
     }
 
-    /** Reads that are no beginning of the longest read of their key. */
+    /** Returns the reads that are not a prefix of the longest read of their key. */
     Ints strays() {
         return strays;
     }
 
-    /** Whether all reads of each key agree, and show nothing that was aborted, that nobody appended or that is there twice. */
+    /** Returns whether all reads of each key agree, and none shows an aborted, unknown or duplicate element. */
     boolean clean() {
         return clean;
     }
 
-    /** The longest read of a key, or -1. */
+    /** Returns the longest read of a key, or -1. */
     int longest(int key) {
         return longest[key];
     }
 
-    /** The step that was the longest read of a key, which there is. */
+    /** Returns the step of a key's longest read, which must exist. */
     int longestRead(int key) {
         return longestReads[key];
     }
@@ -238,12 +251,15 @@ final class Versions {
         return appends;
     }
 
-    /** Whether the longest read of a key shows each element once, and nothing that nobody appended. */
+    /** Returns whether a key's longest read has no duplicates and only elements that were appended. */
     boolean plain(int key) {
         return plain[key];
     }
 
-    /** The step that appended the last element that a read saw; -1 if it saw none, or one that nobody appended. */
+    /**
+     * Returns the step that appended a read's last element, or -1 if the read is empty or the element was never
+     * appended.
+     */
     int lastWriter(int read) {
         int list = history.value(read);
         int length = list < 0 ? 0 : history.length(list);

@@ -4,17 +4,18 @@ import dev.ariadne.checker.transaction.history.Ints;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
- * Whether transactions that see one write of another see all of them: at once for read atomic, and for causal consistency also those
- * of all that came before it, by what was read and by the order of processes.
+ * Checks that a transaction that sees one write of another sees all of them. Read atomic requires this of the
+ * transactions that it read from. Causal consistency requires it of its whole causal past, through reads and process
+ * order.
  */
 final class Visibility {
     private final TransactionHistory history;
     private final Versions versions;
 
-    /** By transaction: the one that its process ran before it, both being committed; -1 if there is none. */
+    /** For each committed transaction, the previous committed one of its process, or -1. */
     private final int[] previous;
 
-    /** By transaction: the last one whose past it was found in, + 1. */
+    /** For each transaction, the last one in whose past it was found, plus 1. */
     private final int[] seen;
 
     private final Ints past = new Ints(0);
@@ -34,7 +35,7 @@ final class Visibility {
         }
     }
 
-    /** True if none of the transactions sees a part of another one. */
+    /** Returns whether none of the transactions sees only part of another one. */
     boolean atomic(Iterable<int[]> transactions) {
         for (int[] some : transactions) {
             for (int transaction : some) {
@@ -53,7 +54,7 @@ final class Visibility {
         return true;
     }
 
-    /** True if each of the transactions sees all of its past. */
+    /** Returns whether each of the transactions sees its whole causal past. */
     boolean causal(Iterable<int[]> transactions) {
         java.util.Arrays.fill(seen, 0);
         for (int[] some : transactions) {
@@ -104,7 +105,7 @@ final class Visibility {
         }
     }
 
-    /** Whether a transaction read a version older than one of the other's. */
+    /** Returns whether {@code reader} read a version older than one that {@code writer} installed. */
     private boolean misses(int reader, int writer) {
         for (int step = history.firstStep(reader); step < history.stepsEnd(reader); step++) {
             if (!history.isRead(step) || versions.place(step) == Versions.UNSEEN) {

@@ -1,4 +1,4 @@
-/** What reads of lists that only grow tell of the transactions that appended to them. */
+/** Infers dependencies and anomalies from transactions on append-only lists. */
 @NullMarked
 package dev.ariadne.checker.transaction.list;
 

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a database may promise, weakest first: no model implies a later one. Numbering and implications are those of Elle, after Adya
- * (1999), Cerone, Bernardi and Gotsman (2015) and Bailis et al. (2013).
+ * The isolation levels that a database may guarantee, weakest first: no model implies a later one. The names and
+ * implications are those of Elle, which follows Adya (1999), Cerone, Bernardi and Gotsman (2015) and Bailis et al.
+ * (2013).
  */
 public enum ConsistencyModel {
     READ_UNCOMMITTED,
@@ -38,7 +39,7 @@ public enum ConsistencyModel {
     SERIALIZABLE(REPEATABLE_READ, UPDATE_SERIALIZABLE, SNAPSHOT_ISOLATION, VIEW_SERIALIZABLE),
     STRONG_SESSION_READ_UNCOMMITTED(READ_UNCOMMITTED),
     STRONG_SESSION_READ_COMMITTED(READ_COMMITTED, STRONG_SESSION_READ_UNCOMMITTED),
-    /** Sessions see what they have seen and done, and what that was based on. */
+    /** Each session sees its own earlier reads and writes, and everything on which those depend. */
     CAUSAL(READ_ATOMIC),
     STRONG_SESSION_SNAPSHOT_ISOLATION(SNAPSHOT_ISOLATION, STRONG_SESSION_READ_COMMITTED, CAUSAL),
     STRONG_SESSION_SERIALIZABLE(SERIALIZABLE, STRONG_SESSION_SNAPSHOT_ISOLATION),
@@ -47,7 +48,7 @@ public enum ConsistencyModel {
     STRONG_SNAPSHOT_ISOLATION(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED),
     STRICT_SERIALIZABLE(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION);
 
-    /** The models among which the strongest that hold are looked for: those that a history alone can tell apart. */
+    /** The models that a history alone can distinguish. A verdict names the strongest of these that hold. */
     public static final List<ConsistencyModel> DECIDED = List.of(
             READ_UNCOMMITTED,
             READ_COMMITTED,
@@ -63,10 +64,10 @@ public enum ConsistencyModel {
 
     private static final List<ConsistencyModel> ALL = List.of(values());
 
-    /** All other models that it implies. */
+    /** All other models that this one implies. */
     private final ImmutableSet<ConsistencyModel> implied;
 
-    /** A model that implies those and all that they imply. */
+    /** Creates a model that implies the given ones, transitively. */
     ConsistencyModel(ConsistencyModel... weaker) {
         ImmutableSet.Builder<ConsistencyModel> all = ImmutableSet.builder();
         for (ConsistencyModel model : weaker) {
@@ -75,12 +76,12 @@ public enum ConsistencyModel {
         implied = all.build();
     }
 
-    /** Its name, as in {@code snapshot-isolation}. */
+    /** Returns the model's name, such as {@code snapshot-isolation}. */
     public String title() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The model of that name, or of another name that it has in the literature or in Elle. */
+    /** Returns the model with the given name, or with an alias from the literature or from Elle. */
     public static ConsistencyModel named(String name) {
         String title = ALIASES.getOrDefault(name.toLowerCase(Locale.ROOT).replace('_', '-'), name);
         for (ConsistencyModel model : ALL) {
@@ -112,12 +113,12 @@ public enum ConsistencyModel {
             Map.entry("strong-pl-1", "strong-read-uncommitted"),
             Map.entry("strong-pl-2", "strong-read-committed"));
 
-    /** True if every history of this model is one of the other; a model implies itself. */
+    /** Returns whether every history that satisfies this model also satisfies the other. A model implies itself. */
     public boolean implies(ConsistencyModel other) {
         return this == other || implied.contains(other);
     }
 
-    /** The given models and all that imply one of them: what cannot hold where those do not. */
+    /** Returns the given models and all that imply one of them. If the given ones are violated, so are these. */
     public static Set<ConsistencyModel> above(Collection<ConsistencyModel> broken) {
         Set<ConsistencyModel> above = EnumSet.noneOf(ConsistencyModel.class);
         for (ConsistencyModel weak : broken) {
@@ -130,7 +131,7 @@ public enum ConsistencyModel {
         return above;
     }
 
-    /** Those of the given models that no other of them implies. */
+    /** Returns those of the given models that none of the others implies. */
     public static Set<ConsistencyModel> strongest(Collection<ConsistencyModel> models) {
         Set<ConsistencyModel> strongest = EnumSet.noneOf(ConsistencyModel.class);
         strongest.addAll(models);
@@ -144,7 +145,7 @@ public enum ConsistencyModel {
         return strongest;
     }
 
-    /** Those of the given models that imply no other of them. */
+    /** Returns those of the given models that imply none of the others. */
     public static Set<ConsistencyModel> weakest(Collection<ConsistencyModel> models) {
         Set<ConsistencyModel> weakest = EnumSet.noneOf(ConsistencyModel.class);
         weakest.addAll(models);

@@ -1,6 +1,6 @@
 package dev.ariadne.checker.transaction.model;
 
-/** What can be said of a model and a history. */
+/** Whether a history satisfies a model. */
 public enum Decision {
     HOLDS,
     BROKEN,

@@ -6,26 +6,26 @@ import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a history of one kind of objects tells of its transactions. */
+/** The facts that can be inferred from a history of transactions on one kind of object. */
 public interface Inference {
-    /** Anomalies that show without a cycle. */
+    /** Returns the anomalies that need no cycle. */
     List<Occurrence> anomalies();
 
-    /** Which transaction must come before which. */
+    /** Returns the dependencies between the transactions. */
     Dependencies dependencies();
 
-    /** Why one transaction comes before another, by a dependency of kind ww, wr or rw that there is. */
+    /** Returns the reason for an existing ww, wr or rw dependency. */
     Reason reason(int first, int second, Dependency kind);
 
     /**
-     * Whether one of {@link ConsistencyModel#DECIDED} holds. It is asked of the strongest first, and not if an anomaly excludes it, or
-     * one that holds implies it.
+     * Decides one of {@link ConsistencyModel#DECIDED}. It is called for the strongest models first, and not for a model
+     * that an anomaly excludes or that a stronger one implies.
      */
     Decision holds(ConsistencyModel model);
 
     /**
-     * Why there is no serial order that goes with that time, where no cycle of {@link #dependencies} shows it; null if there is an order, or
-     * nothing short to tell.
+     * Explains why no serial order respects the given time, when no cycle in {@link #dependencies} shows it. Returns
+     * null if an order exists or there is no short explanation.
      */
     default @Nullable Occurrence contradiction(Time time) {
         return null;

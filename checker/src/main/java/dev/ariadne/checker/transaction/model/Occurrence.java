@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a history where a phenomenon shows.
+ * One occurrence of an anomaly in a history.
  *
- * @param phenomenon what shows
- * @param transactions those that show it; of a cycle, each comes before the next one and the last before the first
- * @param reasons of a cycle, why each comes before the next; otherwise empty
- * @param key what it is about; null of cycles
- * @param words why it is one, as a sentence in which {@code %1$s} and so on stand for the transactions; empty of cycles
+ * @param phenomenon the kind of anomaly
+ * @param transactions the transactions involved; in a cycle, each precedes the next and the last precedes the first
+ * @param reasons for a cycle, why each transaction precedes the next; otherwise empty
+ * @param key the key involved, or null for a cycle
+ * @param words an explanation in which {@code %1$s} and so on stand for the transactions; empty for a cycle
  */
 public record Occurrence(
         Phenomenon phenomenon,
@@ -23,7 +23,7 @@ public record Occurrence(
         reasons = List.copyOf(reasons);
     }
 
-    /** The sentence, with names for the transactions. */
+    /** Returns the explanation with the given names for the transactions. */
     public String words(List<String> names) {
         String named = words;
         for (int i = 0; i < names.size(); i++) {

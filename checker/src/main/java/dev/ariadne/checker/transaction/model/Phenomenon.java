@@ -23,20 +23,20 @@ import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.List;
 
-/** What histories of transactions may show that a model forbids, under the names of Adya (1999) and Elle; worst first. */
+/** The anomalies that consistency models forbid, worst first. The names are those of Adya (1999) and Elle. */
 public enum Phenomenon {
-    GARBAGE_READ("garbage-read", "a list holds an element that nobody appended", READ_UNCOMMITTED),
+    GARBAGE_READ("garbage-read", "a list holds an element that no transaction appended", READ_UNCOMMITTED),
     DUPLICATE_ELEMENTS("duplicate-elements", "a read returned an element twice", READ_UNCOMMITTED),
     CYCLIC_VERSIONS(
             "cyclic-versions",
-            "each version of a key was written after another one was read, in a circle",
+            "the versions of a key form a cycle, each written after the previous one was read",
             READ_COMMITTED),
     INCOMPATIBLE_ORDER("incompatible-order", "reads of a key disagree about the order of its elements", READ_COMMITTED),
-    THIN_AIR_READ("thin-air-read", "a read returned a value that nobody wrote", READ_COMMITTED),
-    G1A("G1a", "aborted read: a committed transaction read what an aborted one wrote", READ_COMMITTED),
-    DIRTY_UPDATE("dirty-update", "a committed transaction built on what an aborted one wrote", READ_COMMITTED),
-    G1B("G1b", "intermediate read: a transaction read what another one wrote and then replaced", READ_COMMITTED),
-    FUTURE_READ("future-read", "a transaction read what it wrote only later", READ_COMMITTED),
+    THIN_AIR_READ("thin-air-read", "a read returned a value that no transaction wrote", READ_COMMITTED),
+    G1A("G1a", "aborted read: a committed transaction read a write of an aborted one", READ_COMMITTED),
+    DIRTY_UPDATE("dirty-update", "a committed transaction built on a write of an aborted one", READ_COMMITTED),
+    G1B("G1b", "intermediate read: a transaction read a value that its writer later replaced", READ_COMMITTED),
+    FUTURE_READ("future-read", "a transaction read a value that it wrote only later", READ_COMMITTED),
     INTERNAL("internal", "a transaction disagrees with its own reads and writes", READ_ATOMIC),
     LOST_UPDATE(
             "lost-update", "transactions read the same version and each replaced it", CURSOR_STABILITY, UPDATE_ATOMIC),
@@ -51,25 +51,24 @@ public enum Phenomenon {
             REPEATABLE_READ),
     G2_ITEM("G2-item", "write skew: a cycle with antidependencies next to each other", REPEATABLE_READ),
 
-    G0_PROCESS("G0-process", "write cycle against the order of a process", STRONG_SESSION_READ_UNCOMMITTED),
-    G1C_PROCESS(
-            "G1c-process", "circular information flow against the order of a process", STRONG_SESSION_READ_COMMITTED),
+    G0_PROCESS("G0-process", "write cycle through process order", STRONG_SESSION_READ_UNCOMMITTED),
+    G1C_PROCESS("G1c-process", "circular information flow through process order", STRONG_SESSION_READ_COMMITTED),
     G_SINGLE_ITEM_PROCESS(
-            "G-single-item-process", "read skew against the order of a process", STRONG_SESSION_SNAPSHOT_ISOLATION),
+            "G-single-item-process", "read skew through process order", STRONG_SESSION_SNAPSHOT_ISOLATION),
     G_NONADJACENT_ITEM_PROCESS(
             "G-nonadjacent-item-process",
-            "several antidependencies apart, against the order of a process",
+            "nonadjacent antidependencies through process order",
             STRONG_SESSION_SNAPSHOT_ISOLATION),
-    G2_ITEM_PROCESS("G2-item-process", "write skew against the order of a process", STRONG_SESSION_SERIALIZABLE),
+    G2_ITEM_PROCESS("G2-item-process", "write skew through process order", STRONG_SESSION_SERIALIZABLE),
 
-    G0_REALTIME("G0-realtime", "write cycle against real time", STRONG_READ_UNCOMMITTED),
-    G1C_REALTIME("G1c-realtime", "circular information flow against real time", STRONG_READ_COMMITTED),
-    G_SINGLE_ITEM_REALTIME("G-single-item-realtime", "read skew against real time", STRONG_SNAPSHOT_ISOLATION),
+    G0_REALTIME("G0-realtime", "write cycle through real-time order", STRONG_READ_UNCOMMITTED),
+    G1C_REALTIME("G1c-realtime", "circular information flow through real-time order", STRONG_READ_COMMITTED),
+    G_SINGLE_ITEM_REALTIME("G-single-item-realtime", "read skew through real-time order", STRONG_SNAPSHOT_ISOLATION),
     G_NONADJACENT_ITEM_REALTIME(
             "G-nonadjacent-item-realtime",
-            "several antidependencies apart, against real time",
+            "nonadjacent antidependencies through real-time order",
             STRONG_SNAPSHOT_ISOLATION),
-    G2_ITEM_REALTIME("G2-item-realtime", "write skew against real time", STRICT_SERIALIZABLE);
+    G2_ITEM_REALTIME("G2-item-realtime", "write skew through real-time order", STRICT_SERIALIZABLE);
 
     private final String title;
     private final String meaning;
@@ -81,22 +80,22 @@ public enum Phenomenon {
         this.excluded = ImmutableList.copyOf(excluded);
     }
 
-    /** Its name in Elle's results. */
+    /** Returns the name that Elle uses in its results. */
     public String title() {
         return title;
     }
 
-    /** What it is, in a few words. */
+    /** Returns a short description. */
     public String meaning() {
         return meaning;
     }
 
-    /** The weakest models that forbid it. */
+    /** Returns the weakest models that forbid this anomaly. */
     public List<ConsistencyModel> excluded() {
         return excluded;
     }
 
-    /** What such a cycle is called. */
+    /** Returns the anomaly for a class of cycle and a kind of time. */
     public static Phenomenon of(CycleClass kind, Time time) {
         String name = switch (kind) {
             case G0 -> "G0";
@@ -108,7 +107,7 @@ public enum Phenomenon {
         return valueOf(time == Time.NONE ? name : name + "_" + time.name());
     }
 
-    /** What a cycle is called. */
+    /** Returns the anomaly that a cycle shows. */
     public static Phenomenon of(Cycle cycle) {
         return of(cycle.kind(), cycle.time());
     }

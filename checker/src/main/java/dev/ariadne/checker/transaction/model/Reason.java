@@ -5,15 +5,15 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one transaction comes before another.
+ * The reason why one transaction precedes another.
  *
  * @param kind the kind of dependency
- * @param key what they both read or wrote; null if it is about time
- * @param value the version that the first one wrote or read; null if that was the first one of all
- * @param next the version that the second one wrote in its place; null if it only read
- * @param firstStep which step of the first transaction it was, from 0; -1 if it is about time
- * @param secondStep the same of the second
- * @param words the same as a sentence in which {@code %1$s} and {@code %2$s} stand for the two transactions
+ * @param key the key that both accessed, or null for a time dependency
+ * @param value the version that the first transaction wrote or read, or null for the initial version
+ * @param next the version that the second transaction wrote, or null if it only read
+ * @param firstStep the index of the first transaction's step, or -1 for a time dependency
+ * @param secondStep the index of the second transaction's step, or -1 for a time dependency
+ * @param words an explanation in which {@code %1$s} and {@code %2$s} stand for the two transactions
  */
 public record Reason(
         Dependency kind,
@@ -23,16 +23,16 @@ public record Reason(
         int firstStep,
         int secondStep,
         String words) {
-    /** The reason for a dependency that comes from time. */
+    /** Returns the reason for a process or real-time dependency. */
     public static Reason ofTime(Dependency kind, TransactionHistory history, int first, int second) {
         String words = kind == Dependency.PROCESS
-                ? "%2$s was the next of the same process after %1$s"
+                ? "the same process ran %1$s and then %2$s"
                 : "%1$s had ended at event " + history.ended(first) + ", before %2$s began at event "
                         + history.invoked(second);
         return new Reason(kind, null, null, null, -1, -1, words);
     }
 
-    /** The sentence, with names for the two transactions. */
+    /** Returns the explanation with the given names for the two transactions. */
     public String words(String first, String second) {
         return words.replace("%1$s", first).replace("%2$s", second);
     }

@@ -1,4 +1,4 @@
-/** Consistency models, the anomalies that each of them rules out, and what shows an anomaly in a history. */
+/** Consistency models, the anomalies that each of them forbids, and the occurrences of anomalies in a history. */
 @NullMarked
 package dev.ariadne.checker.transaction.model;
 

@@ -1,26 +1,26 @@
 package dev.ariadne.checker.transaction.order;
 
-/** What is known of the versions that the steps of a history read and wrote. */
+/** The known facts about the versions that a history's steps read and wrote. */
 public interface Accesses {
-    /** {@link #source} of a read that found nothing written yet. */
+    /** The {@link #source} of a read of the initial state. */
     int INITIAL = -1;
 
-    /** {@link #source} of a step that says nothing: a write, a read of what the transaction itself wrote, or one without an answer. */
+    /** The {@link #source} of a write, of a read of the transaction's own write, and of a read without a response. */
     int NONE = -2;
 
-    /** Whether the transaction took effect: it is committed, or somebody saw a write of it. */
+    /** Returns whether a transaction took effect: it committed, or one of its writes was read. */
     boolean effective(int transaction);
 
-    /** Whether a step is the last write of its transaction to the key. */
+    /** Returns whether a step is its transaction's last write to the key. */
     boolean lastWrite(int step);
 
-    /** The write that a step saw, {@link #INITIAL} or {@link #NONE}. */
+    /** Returns the write that a step read, {@link #INITIAL} or {@link #NONE}. */
     int source(int step);
 
-    /** Tells which transactions committed before which, as far as versions show that. */
+    /** Reports the pairs of transactions whose commit order the versions reveal. */
     default void orders(Orders orders) {}
 
-    /** Takes pairs of transactions. */
+    /** Receives ordered pairs of transactions. */
     interface Orders {
         void add(int first, int second);
     }

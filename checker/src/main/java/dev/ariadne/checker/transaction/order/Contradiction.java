@@ -4,16 +4,14 @@ import dev.ariadne.checker.transaction.graph.Dependency;
 import java.util.List;
 
 /**
- * Why there is no order: a transaction read a key, and a write that it did not see lies, by what must come before what, between what it
- * saw and itself.
+ * Explains why no order exists: the dependencies force a write between a read and the write that it saw.
  *
- * @param key the number of the key
- * @param reader who read it
- * @param source who wrote what it read; -1 if it found nothing written yet
- * @param way the transactions from the one whose write it missed to itself, each of which must come before the next
- * @param dependencies why each of them does
- * @param before the transactions from {@code source} to the first of {@code way}, each of which must come before the next; empty if there
- *     is no source
+ * @param key the key's number
+ * @param reader the transaction that read the key
+ * @param source the transaction whose write it read, or -1 if it read the initial state
+ * @param way a dependency path from the transaction whose write it missed to the reader
+ * @param dependencies the kind of each edge on that path
+ * @param before a dependency path from {@code source} to the start of {@code way}; empty if there is no source
  */
 public record Contradiction(
         int key, int reader, int source, List<Integer> way, List<Dependency> dependencies, List<Integer> before) {

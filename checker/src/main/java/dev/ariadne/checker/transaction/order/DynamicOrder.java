@@ -4,18 +4,18 @@ import dev.ariadne.checker.transaction.history.Ints;
 import java.util.Arrays;
 
 /**
- * An order of points that respects edges which are added one by one, and taken away again last in, first out (Pearce and Kelly 2006).
- * Where an edge contradicts the order, only what lies between its ends moves.
+ * Maintains a topological order of points while edges are added one at a time and removed in reverse (Pearce and Kelly
+ * 2006). If a new edge contradicts the order, only points between its ends move.
  */
 final class DynamicOrder {
     private static final int NONE = -1;
 
-    /** By point: its place, and by place: its point. */
+    /** The position of each point. {@link #points} is the inverse. */
     private final int[] place;
 
     private final int[] points;
 
-    /** By point: its last edge out and in; by edge: the one before it. */
+    /** The heads of each point's linked lists of outgoing and incoming edges. */
     private final int[] lastOut;
 
     private final int[] lastIn;
@@ -24,7 +24,7 @@ final class DynamicOrder {
     private final Ints nextOut = new Ints(64);
     private final Ints nextIn = new Ints(64);
 
-    /** By point: the edge by which the last search came to it. */
+    /** The edge by which the last search reached each point. */
     private final int[] came;
 
     private final int[] marked;
@@ -33,12 +33,12 @@ final class DynamicOrder {
     private final Ints behind = new Ints(16);
     private long steps;
 
-    /** The places between which the last edge moved points. */
+    /** The range of positions in which the last edge moved points. */
     private int low;
 
     private int high = -1;
 
-    /** The points in the order of that array. */
+    /** Starts with the points in the given order. */
     DynamicOrder(int[] order) {
         points = order.clone();
         place = new int[order.length];
@@ -65,15 +65,16 @@ final class DynamicOrder {
         return from.size();
     }
 
-    /** How many edges were looked at so far. */
+    /** Returns the number of edges examined so far. */
     long steps() {
         return steps;
     }
 
     /**
-     * Adds an edge. If there is already a way back, nothing changes, and {@link #way} tells it.
+     * Adds an edge, unless it would close a cycle. In that case nothing changes, and {@link #way} returns the existing
+     * path.
      *
-     * @return false if it closes a cycle
+     * @return false if the edge would close a cycle
      */
     boolean add(int first, int second) {
         if (first == second) {
@@ -97,7 +98,7 @@ final class DynamicOrder {
         return true;
     }
 
-    /** True if an edge would close a cycle. */
+    /** Returns whether an edge would close a cycle. */
     boolean closes(int first, int second) {
         if (first == second) {
             came[second] = NONE;
@@ -106,7 +107,7 @@ final class DynamicOrder {
         return place[first] > place[second] && !findAhead(second, first);
     }
 
-    /** Takes the last edges away, until there are so many. */
+    /** Removes the latest edges until {@code edges} remain. */
     void shrink(int edges) {
         for (int edge = from.size() - 1; edge >= edges; edge--) {
             lastOut[from.get(edge)] = nextOut.get(edge);
@@ -118,7 +119,10 @@ final class DynamicOrder {
         nextIn.truncate(edges);
     }
 
-    /** The edges of the way from {@code second} to {@code first} that the last refused edge would have closed, the last one first. */
+    /**
+     * Returns the edges of the path from {@code second} to {@code first} that caused the last rejection, in reverse
+     * order.
+     */
     Ints way(int first, int second) {
         Ints way = new Ints(8);
         for (int point = first; point != second; point = from.get(came[point])) {
@@ -135,7 +139,10 @@ final class DynamicOrder {
         return to.get(edge);
     }
 
-    /** Finds all that come after {@code start} and lie before {@code end}; false if {@code end} is one of them. */
+    /**
+     * Collects the points reachable from {@code start} that lie before {@code end}. Returns false if {@code end} is
+     * reachable.
+     */
     private boolean findAhead(int start, int end) {
         ahead.truncate(0);
         mark++;
@@ -177,7 +184,7 @@ final class DynamicOrder {
         }
     }
 
-    /** Puts all that come before the new edge in front of all that come after it, in the places that they have together. */
+    /** Moves the new edge's predecessors in front of its successors, reusing their positions. */
     private void move() {
         int[] first = places(behind);
         int[] second = places(ahead);
@@ -206,17 +213,17 @@ final class DynamicOrder {
         return places;
     }
 
-    /** The first place of which the last edge that moved points changed the point. */
+    /** Returns the first position that the last move changed. */
     int low() {
         return low;
     }
 
-    /** The last one. */
+    /** Returns the last position that the last move changed. */
     int high() {
         return high;
     }
 
-    /** The points that the last edge moved. */
+    /** Returns the points that the last edge moved. */
     Ints[] moved() {
         return new Ints[] {ahead, behind};
     }

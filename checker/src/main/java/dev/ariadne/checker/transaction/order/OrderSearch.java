@@ -16,24 +16,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an order of all transactions in which each reads what the last one before it wrote.
+ * Searches for an order of all transactions in which each read returns the latest preceding write.
  *
- * <p>Begins with the order in which they ended and mends it. Where a write lies between another one and its reader, it has to go
- * before the one or behind the other: where one way is barred, by what must come before what, the other one is taken for good; only
- * where both are open does it choose, and takes that back if it leads nowhere, and with it all later choices that had no part in the
- * contradiction. If there is a contradiction without any choice, there is no order.
+ * <p>The search starts with the order of completion and repairs it. A write that lies between another write and its
+ * reader must move before that write or after the reader. If the dependencies forbid one option, the other is forced.
+ * Only if both are possible does the search choose. When a choice leads to a contradiction, it is undone together with
+ * all later choices, which played no part in it (backjumping). A contradiction that depends on no choice proves that no
+ * order exists.
  */
 public final class OrderSearch {
-    /** A choice: how many edges there were before it, and the edge that was not taken. */
+    /** A choice, with the number of edges before it and the alternative edge that was not taken. */
     private record Choice(int edges, int key, int from, int to) {}
 
-    /** What a search found. */
+    /** The result of a search. */
     public record Found(Decision decision, @Nullable Contradiction contradiction) {}
 
-    /** A place in the order of a key that needs a choice: a read, or the second of two writes that overlap. */
+    /** A conflict on a key that needs a choice: a read, or the second of two overlapping writes. */
     private record Open(int key, int point, int source) {}
 
-    /** In place of what a read saw. */
+    /** The source of an {@link Open} that is an overlap and not a read. */
     private static final int OVERLAP = -2;
 
     private final TransactionHistory history;
@@ -43,40 +44,40 @@ public final class OrderSearch {
     private final DynamicOrder order;
     private final long steps;
 
-    /** By key: the points where a write of it is there. */
+    /** For each key, the commit points of its writers. */
     private final Row[] writes;
 
-    /** By key: the points that read it, each with the point whose write it saw, or -1. */
+    /** For each key, the points that read it, each with the point whose write it saw, or -1. */
     private final Row[] reads;
 
-    /** By key: between which places it may be wrong; nothing outside of these has changed since it was looked at. */
+    /** For each key, the range of positions that changed since it was last checked. */
     private final int[] low;
 
     private final int[] high;
 
-    /** By point: its keys, from {@link #keyStart} on. */
+    /** The keys of each point, starting at its {@link #keyStart}. */
     private final int[] keys;
 
     private final int[] keyStart;
 
-    /** Keys of which some places may be wrong. */
+    /** The keys that need to be checked again. */
     private final Deque<Integer> unchecked = new ArrayDeque<>();
 
-    /** What needs a choice, unless another one has settled it since. */
+    /** The conflicts that need a choice, unless another choice has resolved them. */
     private final Set<Open> open = new LinkedHashSet<>();
 
-    /** By edge: whether it comes from time, from a read, or puts a reader before a write. */
+    /** Classify each edge as coming from time, from a read, or from an antidependency. */
     private final BitSet timeEdges = new BitSet();
 
     private final BitSet readEdges = new BitSet();
     private final BitSet antidependencies = new BitSet();
 
-    /** Why there is no order, if it is known in the end. */
+    /** The explanation of the last contradiction, if one is known. */
     private @Nullable Contradiction contradiction;
 
     private final List<Choice> choices = new ArrayList<>();
 
-    /** By edge: the choices that it follows from; null if from none. */
+    /** The choices on which each edge depends, or null for none. */
     private final List<@Nullable BitSet> causes = new ArrayList<>();
 
     private OrderSearch(TransactionHistory history, Accesses accesses, Snapshots snapshots, Time time, long steps) {
@@ -126,7 +127,10 @@ public final class OrderSearch {
         }
     }
 
-    /** Whether there is an order of the transactions that took effect; unknown after so many steps. */
+    /**
+     * Decides whether the transactions that took effect have an order. The decision is unknown if {@code steps} do not
+     * suffice.
+     */
     public static Found search(
             TransactionHistory history, Accesses accesses, Snapshots snapshots, Time time, long steps) {
         OrderSearch search = new OrderSearch(history, accesses, snapshots, time, steps);
@@ -173,7 +177,7 @@ public final class OrderSearch {
         return Decision.UNKNOWN;
     }
 
-    /** Mends the order of a key as far as that needs no choice; false if there is no order at all. */
+    /** Applies the forced repairs for a key. Returns false if no order exists. */
     private boolean mend(int key) {
         int from = low[key];
         int to = high[key];
@@ -184,7 +188,7 @@ public final class OrderSearch {
             int reader = readers.point(i);
             int last = writes[key].lastBefore(order.place(reader));
             if (last >= 0 && order.place(last) > to) {
-                break; // from here on all is as it was
+                break; // nothing has changed beyond this point
             }
             if (!mend(new Open(key, reader, readers.partner(i)))) {
                 return false;
@@ -203,7 +207,7 @@ public final class OrderSearch {
         return true;
     }
 
-    /** Chooses where that is still needed. */
+    /** Makes a choice for a conflict if it still needs one. */
     private boolean settle(Open wrong) {
         int changed = mend(wrong, true);
         if (changed == 0) {
@@ -212,13 +216,13 @@ public final class OrderSearch {
         return changed >= 0;
     }
 
-    /** Puts the rows of a key in order again, where points have moved between these places. */
+    /** Sorts a key's rows again after points moved within a range of positions. */
     private void sort(int key, int from, int to) {
         writes[key].moved(from, to);
         reads[key].moved(from, to);
     }
 
-    /** Mends one place as far as that needs no choice; false if there is no order at all. */
+    /** Applies the forced repairs for one conflict. Returns false if no order exists. */
     private boolean mend(Open place) {
         int changed = mend(place, false);
         while (changed > 0) {
@@ -235,7 +239,10 @@ public final class OrderSearch {
         return changed;
     }
 
-    /** 1 if it changed the order, 0 if nothing is wrong or it may not choose, -1 if there is no order at all. */
+    /**
+     * Returns 1 if the order changed, 0 if there is no conflict or a choice is needed but not allowed, and -1 if no
+     * order exists.
+     */
     private int mendRead(Open place, boolean choose) {
         int key = place.key;
         int reader = place.point;
@@ -244,7 +251,7 @@ public final class OrderSearch {
         if (row.lastBefore(order.place(reader)) == source) {
             return 0;
         }
-        // the first write in between goes behind the reader or before what it saw
+        // The first intervening write must move after the reader or before its source.
         int between = row.point(source < 0 ? 0 : row.countBefore(order.place(source) + 1));
         int changed = source < 0
                 ? force(key, reader, between, new BitSet())
@@ -255,7 +262,7 @@ public final class OrderSearch {
         return changed;
     }
 
-    /** The same where a transaction may have begun before the last one that wrote the key was committed. */
+    /** Like {@link #mendRead}, for a transaction that may have begun before the key's previous writer committed. */
     private int mendOverlap(Open place, boolean choose) {
         int second = place.point;
         int first = writes[place.key].lastBefore(order.place(second));
@@ -267,7 +274,7 @@ public final class OrderSearch {
         return decide(place, first, begin, second, other, choose);
     }
 
-    /** Why a write cannot be anywhere but between a read and what that saw; null if only some choices made it so. */
+    /** Explains why a write must lie between a read and its source, or returns null if only choices forced that. */
     private @Nullable Contradiction contradiction(int key, int reader, int source, int last) {
         if (!order.closes(reader, last)) {
             return null;
@@ -286,7 +293,7 @@ public final class OrderSearch {
         return new Contradiction(key, points.transactions[reader], writer, way, dependencies, before);
     }
 
-    /** Collects the transactions on a way, which is given by its edges, the last one first. */
+    /** Collects the transactions on a path whose edges are given in reverse order. */
     private void follow(Ints way, int start, List<Integer> transactions, List<Dependency> dependencies) {
         transactions.add(points.transactions[start]);
         boolean time = false;
@@ -310,7 +317,10 @@ public final class OrderSearch {
         return readEdges.get(edge) ? Dependency.WR : antidependencies.get(edge) ? Dependency.RW : Dependency.WW;
     }
 
-    /** Adds one of two edges: 1 if it did, 0 if both are open and it may not choose, -1 if there is no order at all. */
+    /**
+     * Adds one of two edges. Returns 1 on success, 0 if both are possible and choosing is not allowed, and -1 if no
+     * order exists.
+     */
     private int decide(Open wrong, int from, int to, int otherFrom, int otherTo, boolean choose) {
         BitSet barred = cause(from, to);
         BitSet otherBarred = cause(otherFrom, otherTo);
@@ -328,7 +338,7 @@ public final class OrderSearch {
             open.add(wrong);
             return 0;
         }
-        // the way on which less has to move
+        // Prefer the edge that moves fewer points.
         boolean near = order.place(from) - order.place(to) <= order.place(otherFrom) - order.place(otherTo);
         choices.add(new Choice(order.edges(), wrong.key, near ? otherFrom : from, near ? otherTo : to));
         BitSet self = new BitSet();
@@ -337,7 +347,7 @@ public final class OrderSearch {
         return 1;
     }
 
-    /** The choices that bar an edge; null if it is not barred. */
+    /** Returns the choices that forbid an edge, or null if the edge is allowed. */
     private @Nullable BitSet cause(int from, int to) {
         return order.closes(from, to) ? causes(from, to) : null;
     }
@@ -382,7 +392,7 @@ public final class OrderSearch {
         if (!added) {
             throw new AssertionError("an edge that is barred");
         }
-        // a reader goes before a write that it did not see; two writes have an order
+        // An edge from a reader is an antidependency, and an edge between two writers is not.
         antidependencies.set(order.edges() - 1, !isWrite(key, from));
         causes.add(cause.isEmpty() ? null : cause);
         if (moves) {
@@ -394,7 +404,7 @@ public final class OrderSearch {
         }
     }
 
-    /** Has all looked at again that a point which moved can have made wrong. */
+    /** Schedules a new check of everything that moving a point may have invalidated. */
     private void check(int point) {
         int owner = points.transactions[point];
         if (owner >= 0) {
@@ -416,7 +426,7 @@ public final class OrderSearch {
         }
     }
 
-    /** Takes back the last of those choices, and goes the other way there; false if there is none. */
+    /** Undoes the latest of the given choices and takes its alternative. Returns false if no choice is left. */
     private boolean back(BitSet contradiction) {
         BitSet cause = contradiction;
         while (!cause.isEmpty()) {

@@ -6,21 +6,21 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /**
- * The points that have to be put in order: of each transaction the one at which it reads and the one at which its writes are there,
- * which are one point where a level wants that, and of time the moments at which transactions began.
+ * The points to be ordered. Each transaction has a read point and a commit point, which coincide if the level requires
+ * it. For real time, there is also a point for each invocation.
  */
 final class Points {
     private static final int ABSENT = -1;
 
     final int size;
 
-    /** By transaction: where it reads; -1 if it did not take effect, or need not have. */
+    /** The read point of each transaction, or -1 if it did not take effect or need not have. */
     final int[] reads;
 
-    /** By transaction: where its writes are there. */
+    /** The commit point of each transaction. */
     final int[] commits;
 
-    /** By point: the transaction, or the complement of the one whose beginning it is. */
+    /** The transaction of each point, or its bitwise complement for an invocation point. */
     final int[] transactions;
 
     private final TransactionHistory history;
@@ -63,7 +63,7 @@ final class Points {
         return false;
     }
 
-    /** The order in which transactions ended: close to what happened, and right as far as time is concerned. */
+    /** Returns the points in order of completion, which respects real time and is usually close to the true order. */
     int[] byTime() {
         long[] keyed = new long[size];
         for (int point = 0; point < size; point++) {
@@ -83,7 +83,7 @@ final class Points {
         return order;
     }
 
-    /** Adds what a transaction itself and time say of the order; that can never be a contradiction. */
+    /** Adds the edges within each transaction and those from time. They cannot form a cycle. */
     void addEdges(DynamicOrder order) {
         for (int i = 0; i < reads.length; i++) {
             if (reads[i] != commits[i]) {

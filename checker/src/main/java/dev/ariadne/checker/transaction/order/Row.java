@@ -3,13 +3,13 @@ package dev.ariadne.checker.transaction.order;
 import dev.ariadne.checker.transaction.history.Ints;
 import java.util.Arrays;
 
-/** Some points in the order of their places, each with a partner, which stays where it is. */
+/** A list of points sorted by position, each with an associated partner point. */
 final class Row {
     private final DynamicOrder order;
     private final int[] points;
     private final int[] partners;
 
-    /** Of pairs of a point and its partner. */
+    /** Creates a row from alternating points and partners. */
     Row(DynamicOrder order, Ints pairs) {
         this.order = order;
         this.points = new int[pairs.size() / 2];
@@ -33,12 +33,12 @@ final class Row {
         return partners[index];
     }
 
-    /** To be called when points have moved, all of them within these places. */
+    /** Restores the sort order after points moved within a range of positions. */
     void moved(int low, int high) {
         sort(countBefore(low), countBefore(high + 1));
     }
 
-    /** How many lie before a place. */
+    /** Returns the number of points before a position. */
     int countBefore(int place) {
         int low = 0;
         int high = points.length;
@@ -53,7 +53,7 @@ final class Row {
         return low;
     }
 
-    /** The last one before a place, or -1. */
+    /** Returns the last point before a position, or -1. */
     int lastBefore(int place) {
         int count = countBefore(place);
         return count == 0 ? -1 : points[count - 1];

@@ -1,11 +1,13 @@
 package dev.ariadne.checker.transaction.order;
 
-/** What a transaction reads from, in an order of all. */
+/** The snapshot from which a transaction reads, given a total commit order. */
 public enum Snapshots {
-    /** All that was committed before some point of the order, whatever else is written until it commits itself. */
+    /**
+     * Any prefix of the commit order, regardless of the writes between the snapshot and the transaction's own commit.
+     */
     PREFIX,
-    /** The same, and nobody commits a write of what it writes in between. */
+    /** Like {@link #PREFIX}, but no other transaction may commit a write to the same keys in between. */
     SNAPSHOT_ISOLATION,
-    /** All that was committed before it commits itself. */
+    /** Everything committed before the transaction's own commit. */
     SERIALIZABLE
 }

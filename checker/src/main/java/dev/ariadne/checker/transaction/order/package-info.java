@@ -1,4 +1,4 @@
-/** The search for an order of transactions in which each has read what those before it wrote. */
+/** The search for an order of transactions in which each read returns the latest preceding write. */
 @NullMarked
 package dev.ariadne.checker.transaction.order;
 

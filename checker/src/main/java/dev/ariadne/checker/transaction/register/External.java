@@ -4,20 +4,20 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /**
- * What others see of a transaction, and what it sees of others: of each key, its last write, and its reads from before it wrote that
- * key.
+ * Identifies the steps of a transaction that interact with others: its last write of each key, and its reads before its
+ * first write of that key.
  */
 final class External {
-    /** By step: whether it is the last write of its transaction to the key. */
+    /** Whether each step is its transaction's last write to the key. */
     private final boolean[] lastWrite;
 
-    /** By step: whether the read comes before all writes of its transaction to the key. */
+    /** Whether each read precedes all of its transaction's writes to the key. */
     private final boolean[] outerRead;
 
     External(TransactionHistory history) {
         lastWrite = new boolean[history.steps()];
         outerRead = new boolean[history.steps()];
-        int[] written = new int[history.keyCount()]; // step + 1 of the last write that was passed
+        int[] written = new int[history.keyCount()]; // per key: the last write so far, plus 1
         Arrays.fill(written, 0);
         for (int transaction = 0; transaction < history.size(); transaction++) {
             int first = history.firstStep(transaction);

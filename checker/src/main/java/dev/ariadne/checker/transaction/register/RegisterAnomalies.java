@@ -10,10 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Anomalies of registers that need no cycle. */
+/** Finds register anomalies that need no cycle. */
 final class RegisterAnomalies {
-    /** So many of each phenomenon are told. */
-    private static final int TOLD_MAX = 100;
+    /** The maximum number of occurrences to report for each phenomenon. */
+    private static final int REPORTED_MAX = 100;
 
     private final TransactionHistory history;
     private final Writers writers;
@@ -21,10 +21,10 @@ final class RegisterAnomalies {
     private final List<Occurrence> found = new ArrayList<>();
     private final Map<Phenomenon, Integer> count = new EnumMap<>(Phenomenon.class);
 
-    /** By write: the first committed transaction that read it and then wrote the key, + 1. */
+    /** For each write, the first committed transaction that read it and then wrote the key, plus 1. */
     private final int[] updaters;
 
-    /** By key: the same of those that found nothing. */
+    /** For each key, the first committed transaction that read the initial state and then wrote the key, plus 1. */
     private final int[] firstUpdaters;
 
     private RegisterAnomalies(TransactionHistory history, Writers writers, External external) {
@@ -42,12 +42,12 @@ final class RegisterAnomalies {
                 anomalies.transaction(transaction);
             }
         }
-        anomalies.found.addAll(VersionCycles.of(history, writers, external, TOLD_MAX));
+        anomalies.found.addAll(VersionCycles.of(history, writers, external, REPORTED_MAX));
         return anomalies.found;
     }
 
     private void add(Phenomenon phenomenon, int key, String words, Integer... transactions) {
-        if (count.merge(phenomenon, 1, Integer::sum) <= TOLD_MAX) {
+        if (count.merge(phenomenon, 1, Integer::sum) <= REPORTED_MAX) {
             found.add(new Occurrence(phenomenon, List.of(transactions), List.of(), history.keyName(key), words));
         }
     }
@@ -68,8 +68,12 @@ final class RegisterAnomalies {
     private void read(int reader, int step) {
         int write = writers.of(step);
         String what = key(step) + " as " + value(step);
-        if (write == Writers.NOBODY) {
-            add(Phenomenon.THIN_AIR_READ, history.key(step), "%1$s read " + what + ", which nobody wrote", reader);
+        if (write == Writers.UNWRITTEN) {
+            add(
+                    Phenomenon.THIN_AIR_READ,
+                    history.key(step),
+                    "%1$s read " + what + ", which no transaction wrote",
+                    reader);
         }
         if (write < 0) {
             return;
@@ -100,9 +104,9 @@ final class RegisterAnomalies {
         }
     }
 
-    /** What the steps of one transaction say of each other, and which versions it replaced. */
+    /** Checks a transaction's internal consistency, and records the versions that it replaced. */
     private void own(int transaction) {
-        Map<Integer, Integer> before = new LinkedHashMap<>(); // by key: the last step with a known value
+        Map<Integer, Integer> before = new LinkedHashMap<>(); // per key: the last step with a known value
         boolean internal = false;
         for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
             int key = history.key(step);

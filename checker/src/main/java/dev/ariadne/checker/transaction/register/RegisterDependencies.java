@@ -8,9 +8,8 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /**
- * What must come before what, from what registers returned: a write comes before its reads; who found nothing comes before all writes
- * of the key; and where a transaction read a value and wrote another one, that one is the later, so that other readers of the first
- * come before it.
+ * Derives dependencies from register reads. A write precedes its readers, and a read of the initial state precedes all
+ * writes of the key. If a transaction read a value and then wrote the key, the other readers of that value precede it.
  */
 final class RegisterDependencies {
     private final TransactionHistory history;
@@ -18,7 +17,7 @@ final class RegisterDependencies {
     private final External external;
     private final EdgeList edges;
 
-    /** By write: the steps that read it and then wrote the key, as a list from the last one on; 0 is the end. */
+    /** The heads of linked lists of the reads of each write that were followed by a write to the key. 0 ends a list. */
     private final int[] replacers;
 
     private final int[] nextReplacer;
@@ -85,7 +84,7 @@ final class RegisterDependencies {
         }
     }
 
-    /** Who found nothing comes before all who wrote. */
+    /** Adds antidependencies from readers of the initial state to all writers. */
     private void initial() {
         Ints[] readers = new Ints[history.keyCount()];
         for (int step = 0; step < history.steps(); step++) {

@@ -16,7 +16,7 @@ import dev.ariadne.checker.transaction.order.Snapshots;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A history of registers. In which order their versions were written has to be searched for. */
+/** Inference for register histories. The version order is unknown, so most models need a search. */
 public final class RegisterHistory implements Inference, Accesses {
     private static final long STEPS_MAX = 200_000_000;
 
@@ -25,10 +25,10 @@ public final class RegisterHistory implements Inference, Accesses {
     private final External external;
     private final Dependencies dependencies;
 
-    /** By transaction: whether it took effect: it is committed, or somebody saw a write of it. */
+    /** Whether each transaction took effect: it committed, or one of its writes was read. */
     private final boolean[] effective;
 
-    /** Finds who read from whom; IllegalArgumentException if that cannot be told. */
+    /** Finds the writer of each read. Throws IllegalArgumentException if a read is ambiguous. */
     public RegisterHistory(TransactionHistory history) {
         this.history = history;
         this.writers = new Writers(history);
@@ -66,7 +66,7 @@ public final class RegisterHistory implements Inference, Accesses {
     @Override
     public Decision holds(ConsistencyModel model) {
         return switch (model) {
-            case READ_UNCOMMITTED -> Decision.HOLDS; // in any order of transactions, the last write counts
+            case READ_UNCOMMITTED -> Decision.HOLDS; // any order of the transactions gives a consistent version order
             case READ_COMMITTED -> Decision.of(dependencies.readCommitted(Time.NONE));
             case READ_ATOMIC -> new RegisterVisibility(history, writers, external, effective).atomic();
             case CAUSAL -> new RegisterVisibility(history, writers, external, effective).causal();

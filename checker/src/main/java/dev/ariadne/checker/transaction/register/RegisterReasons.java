@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells why one transaction on registers comes before another. */
+/** Explains the dependencies between transactions on registers. */
 final class RegisterReasons {
     private final TransactionHistory history;
     private final Writers writers;
@@ -24,7 +24,7 @@ final class RegisterReasons {
         this.external = external;
     }
 
-    /** The reason for a dependency of kind wr or rw that there is. */
+    /** Returns the reason for an existing wr or rw dependency. */
     Reason between(int first, int second, Dependency kind) {
         for (int step = history.firstStep(second); step < history.stepsEnd(second); step++) {
             Reason reason = kind == Dependency.WR ? seen(first, step) : missed(first, step);
@@ -35,7 +35,9 @@ final class RegisterReasons {
         throw new AssertionError("no " + kind + " from " + first + " to " + second);
     }
 
-    /** A contradiction as a cycle: the reader comes before the write that it missed, and that before the reader. */
+    /**
+     * Converts a contradiction into a cycle: the reader precedes the write that it missed, which precedes the reader.
+     */
     Occurrence occurrence(Contradiction found) {
         List<Integer> transactions = new ArrayList<>(found.way());
         transactions.remove(transactions.size() - 1);
@@ -57,7 +59,7 @@ final class RegisterReasons {
         return new Occurrence(Phenomenon.of(new Cycle(transactions, kinds)), transactions, reasons, null, "");
     }
 
-    /** An order of two transactions that use a key, which the reads of others leave no choice about. */
+    /** Explains an order of two transactions on a key that the reads of other transactions force. */
     private Reason deduced(int first, int second, Dependency kind) {
         for (int step = history.firstStep(first); step < history.stepsEnd(first); step++) {
             int write = step(second, history.key(step), false);
@@ -75,13 +77,13 @@ final class RegisterReasons {
                                 + (read
                                         ? "read " + key(step) + " as " + value(step)
                                         : "wrote " + value(step) + " to " + key(step))
-                                + " before %2$s wrote " + value(write) + ", or reads would be left over");
+                                + " before %2$s wrote " + value(write) + ", or some read would have no explanation");
             }
         }
-        return new Reason(kind, null, null, null, -1, -1, "the other way round reads would be left over");
+        return new Reason(kind, null, null, null, -1, -1, "in the opposite order, some read would have no explanation");
     }
 
-    /** Why the reader comes before the write that it missed: what it saw is older. */
+    /** Explains why the reader precedes the write that it missed: it read an older version. */
     private Reason overlooked(Contradiction found) {
         int read = step(found.reader(), found.key(), true);
         int write = step(found.way().get(0), found.key(), false);
@@ -118,7 +120,7 @@ final class RegisterReasons {
                 "%2$s read " + key(read) + " as " + value(read) + ", which %1$s wrote");
     }
 
-    /** The first read a version that a write replaced, at once or later. */
+    /** Explains that the first transaction read a version that {@code write} replaced, directly or later. */
     private @Nullable Reason missed(int first, int write) {
         if (history.isRead(write)) {
             return null;

@@ -10,11 +10,12 @@ import dev.ariadne.checker.transaction.model.Decision;
 import java.util.BitSet;
 
 /**
- * Read atomic and causal consistency of registers (Biswas and Enea 2019): whoever can see a write of a key and read another one puts
- * the first before the second, and the levels hold if that, with who read from whom, has no cycle.
+ * Checks read atomic and causal consistency of registers (Biswas and Enea 2019). If a write of a key is visible to a
+ * transaction that read a different write, the visible write must precede the one that was read. A level holds if these
+ * edges and the read-from edges have no cycle.
  */
 final class RegisterVisibility {
-    /** So many bits are kept of who can see whom. */
+    /** The maximum number of bits in the visibility matrix. */
     private static final long BITS_MAX = 4_000_000_000L;
 
     private final TransactionHistory history;
@@ -29,7 +30,7 @@ final class RegisterVisibility {
         this.effective = effective;
     }
 
-    /** Whoever sees one write of a transaction sees all of them. */
+    /** Checks that a transaction that sees one write of another sees all of them. */
     Decision atomic() {
         EdgeList edges = new EdgeList(Scope.all(history), history.steps());
         for (int reader = 0; reader < history.size(); reader++) {
@@ -47,13 +48,16 @@ final class RegisterVisibility {
         return Decision.of(new Dependencies(edges).acyclic(Time.NONE));
     }
 
-    /** The transaction from which a step read, or -1. */
+    /** Returns the transaction from which a step read, or -1. */
     private int source(int step) {
         int write = history.isRead(step) && external.outerRead(step) ? writers.of(step) : Writers.UNKNOWN;
         return write < 0 || !effective[history.transactionOf(step)] ? -1 : history.transactionOf(write);
     }
 
-    /** Puts the writes of a transaction that a reader sees before those that it read instead; false if it read none. */
+    /**
+     * Orders a visible transaction's writes before the ones that the reader saw instead. Returns false if it read the
+     * initial state.
+     */
     private boolean order(int reader, int seen, EdgeList edges) {
         for (int write = history.firstStep(seen); write < history.stepsEnd(seen); write++) {
             if (history.isRead(write)) {
@@ -73,7 +77,7 @@ final class RegisterVisibility {
         return true;
     }
 
-    /** Whoever sees a transaction sees all that came before it, by reads and in its process. */
+    /** Checks that each transaction sees its whole causal past, through reads and process order. */
     Decision causal() {
         int size = history.size();
         EdgeList edges = new EdgeList(Scope.all(history), 2 * history.steps());
@@ -114,7 +118,7 @@ final class RegisterVisibility {
         return Decision.of(new Dependencies(edges).acyclic(Time.NONE));
     }
 
-    /** Finds all that came before a transaction. */
+    /** Computes a transaction's causal past. */
     private void past(int transaction, int[] previous, BitSet[] pasts) {
         java.util.ArrayDeque<Integer> open = new java.util.ArrayDeque<>();
         open.push(transaction);

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Versions of a key each of which was written by someone who had read the one before, and the first by someone who had read the last. */
+/** Finds cycles of a key's versions, in which the writer of each version had read the previous one. */
 final class VersionCycles {
     private final TransactionHistory history;
     private final Writers writers;
     private final External external;
 
-    /** By write of a committed transaction: the write of another one that it had read before, + 1; 0 if there is none. */
+    /** For each committed write, the other transaction's write that it had read before, plus 1, or 0. */
     private final int[] before;
 
     private VersionCycles(TransactionHistory history, Writers writers, External external) {
@@ -24,15 +24,15 @@ final class VersionCycles {
         this.before = new int[history.steps()];
     }
 
-    /** At most so many. */
+    /** Returns up to {@code max} cycles. */
     static List<Occurrence> of(TransactionHistory history, Writers writers, External external, int max) {
         VersionCycles cycles = new VersionCycles(history, writers, external);
-        int[] read = new int[history.keyCount()]; // by key: the last step that read what others wrote, + 1
+        int[] read = new int[history.keyCount()]; // per key: the last read of another transaction's write, plus 1
         for (int step = 0; step < history.steps(); step++) {
             cycles.step(step, read);
         }
         List<Occurrence> found = new ArrayList<>();
-        int[] path = new int[history.steps()]; // by write: on whose way it was followed, + 1
+        int[] path = new int[history.steps()]; // per write: the start of the walk that visited it, plus 1
         for (int write = 0; write < history.steps() && found.size() < max; write++) {
             int end = cycles.follow(write, path);
             if (end >= 0) {
@@ -55,7 +55,7 @@ final class VersionCycles {
         }
     }
 
-    /** The write of a cycle to which those before this one lead; -1 if they lead to none, or to one that is known. */
+    /** Follows a write's predecessors. Returns a write on a newly found cycle, or -1. */
     private int follow(int first, int[] path) {
         int write = first;
         while (path[write] == 0 && before[write] != 0) {
@@ -72,7 +72,7 @@ final class VersionCycles {
             writes.add(write);
             write = before[write] - 1;
         } while (write != first);
-        Collections.reverse(writes); // now each comes after the one that its transaction had read
+        Collections.reverse(writes); // each write now follows the one that its transaction read
         List<Integer> transactions = new ArrayList<>();
         StringBuilder words = new StringBuilder();
         for (int i = 0; i < writes.size(); i++) {

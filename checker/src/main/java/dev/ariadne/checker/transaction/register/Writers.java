@@ -4,29 +4,29 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
-/** Who wrote what a read returned. */
+/** Maps each read to the write that it returned. */
 final class Writers {
-    /** {@link #of} a read that found nothing written yet. */
+    /** The result of {@link #of} for a read of the initial state. */
     static final int INITIAL = -1;
 
-    /** {@link #of} a read of a value that nobody wrote. */
-    static final int NOBODY = -2;
+    /** The result of {@link #of} for a read of a value that was never written. */
+    static final int UNWRITTEN = -2;
 
-    /** {@link #of} a read of which the answer is not known, and of a write. */
+    /** The result of {@link #of} for a write, or for a read without a response. */
     static final int UNKNOWN = -3;
 
     private final TransactionHistory history;
 
-    /** By key: where its part of the table begins. */
+    /** The start of each key's region of the hash table. */
     private final int[] start;
 
-    /** Writes, + 1. */
+    /** Each slot holds a write plus 1, or 0 if it is free. */
     private final int[] slots;
 
-    /** By slot: another write of the same value, + 1; it matters only if somebody read the value. */
+    /** For each slot, a second write of the same value, plus 1. It is an error only if the value is read. */
     private final int[] again;
 
-    /** By step: the write that a read saw. */
+    /** The write that each read returned. */
     private final int[] writes;
 
     Writers(TransactionHistory history) {
@@ -69,18 +69,18 @@ final class Writers {
     private int find(int read) {
         int key = history.key(read);
         if (start[key] == start[key + 1]) {
-            return history.value(read) == TransactionHistory.NIL ? INITIAL : NOBODY;
+            return history.value(read) == TransactionHistory.NIL ? INITIAL : UNWRITTEN;
         }
         int slot = slot(key, history.value(read));
         if (slots[slot] == 0) {
-            return history.value(read) == TransactionHistory.NIL ? INITIAL : NOBODY;
+            return history.value(read) == TransactionHistory.NIL ? INITIAL : UNWRITTEN;
         }
         if (again[slot] != 0 && history.ok(history.transactionOf(read))) {
             throw new IllegalArgumentException(place(slots[slot] - 1) + " and " + place(again[slot] - 1)
                     + " both write "
                     + EdnWriter.excerpt(history.argument(read)) + " to " + EdnWriter.excerpt(history.keyName(key))
                     + ", and "
-                    + place(read) + " read it: from which of them cannot be told; write each value to a key only once");
+                    + place(read) + " read it, which is ambiguous; write each value to a key only once");
         }
         return slots[slot] - 1;
     }
@@ -101,7 +101,7 @@ final class Writers {
         return first + place;
     }
 
-    /** The write that a read saw, {@link #INITIAL}, {@link #NOBODY} or {@link #UNKNOWN}. */
+    /** Returns the write that a read returned, {@link #INITIAL}, {@link #UNWRITTEN} or {@link #UNKNOWN}. */
     int of(int read) {
         return writes[read];
     }

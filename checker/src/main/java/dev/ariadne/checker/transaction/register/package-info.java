@@ -1,6 +1,6 @@
 /**
- * What reads of registers tell of the transactions that wrote them. In which order the values of a key were written is mostly not to
- * be seen; whether there is any order that a level allows is a matter of search.
+ * Infers dependencies and anomalies from transactions on registers. Reads rarely reveal the order of a key's versions,
+ * so deciding whether a level allows some order takes a search.
  */
 @NullMarked
 package dev.ariadne.checker.transaction.register;

@@ -4,7 +4,7 @@ import dev.ariadne.checker.transaction.model.Reason;
 import java.util.List;
 import java.util.Locale;
 
-/** A cycle as a drawing: the transactions around a circle, each with an arrow to the next one. */
+/** Renders a cycle as SVG, with the transactions on a circle and an arrow from each to the next. */
 final class CycleDrawing {
     private static final int NAMED_MAX = 12;
     private static final double CENTRE = 160;
@@ -18,7 +18,7 @@ final class CycleDrawing {
         this.reasons = reasons;
     }
 
-    /** An SVG element; a long cycle is drawn without the middle. */
+    /** Returns an SVG element. A long cycle is drawn without labels. */
     static String svg(List<Reason> reasons) {
         return new CycleDrawing(reasons).draw();
     }
@@ -66,7 +66,7 @@ final class CycleDrawing {
         return CENTRE + radius * Math.sin(angle);
     }
 
-    /** Along the circle, from the edge of one node to that of the next. */
+    /** Draws an arc from the edge of one node to the edge of the next. */
     private void arrow(double from, double to, String kind) {
         double gap = (reasons.size() > NAMED_MAX ? NODE / 2 : NODE) / RADIUS * 1.12;
         double begin = from + gap;

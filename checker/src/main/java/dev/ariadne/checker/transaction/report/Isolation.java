@@ -31,7 +31,8 @@ public final class Isolation {
                 .noneMatch(operation -> operation.ok() && !steps(operation).isEmpty())) {
             throw AssertionMessages.nothingToCheck("isolation", "no transaction committed a read or a write", recorder);
         }
-        IsolationReport report = new IsolationReport(IsolationChecker.check(TransactionReader.of(history, kind), level));
+        IsolationReport report =
+                new IsolationReport(IsolationChecker.check(TransactionReader.of(history, kind), level));
         if (report.decision() == Decision.BROKEN) {
             throw new AssertionError("The history is " + report.headline() + ".\n" + report.text() + report.strongest()
                     + "\n" + recorder);

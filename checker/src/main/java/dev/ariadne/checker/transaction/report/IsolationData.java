@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A report as data; transactions stand as Jepsen writes them. */
+/** Renders a report as JSON, with transactions in Jepsen's notation. */
 final class IsolationData {
     private final IsolationReport report;
     private final TransactionHistory history;

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A report as one HTML file that needs nothing else: the verdict, which models hold, and each anomaly with its shortest cycle. */
+/**
+ * Renders a report as a self-contained HTML page, with the verdict, the models that hold, and the shortest cycle of
+ * each anomaly.
+ */
 final class IsolationPage {
     private final IsolationReport report;
     private final String source;
@@ -22,7 +25,7 @@ final class IsolationPage {
         this.source = source;
     }
 
-    /** The beginning of a page, to the first paragraph, which is {@code lead}. */
+    /** Returns the start of a page, up to and including its first paragraph, {@code lead}. */
     static String beginning(String source, String facts, String title, String lead) {
         return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n"
@@ -45,7 +48,7 @@ final class IsolationPage {
         return out.append("</body>\n</html>\n").toString();
     }
 
-    /** What is to be said of how the history was read. */
+    /** Appends the remarks on how the history was read. */
     static void remarks(List<String> remarks, StringBuilder out) {
         remarks.forEach(
                 remark -> out.append("<p>").append(escape(capital(remark))).append(".</p>\n"));

@@ -12,15 +12,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a verdict on isolation rests on: as text, as a page and as data. */
+/** Explains an isolation verdict as text, HTML or JSON. */
 public final class IsolationReport implements TransactionReport {
-    /** A phenomenon with its shortest occurrence, and how many there are. */
+    /** A phenomenon with its shortest occurrence and the number of occurrences. */
     record Shown(Phenomenon phenomenon, Occurrence occurrence, int count) {}
 
     final IsolationVerdict verdict;
     final TransactionText text;
 
-    /** What shows that the model is broken, the worst first. */
+    /** The anomalies that violate the requested model, worst first. */
     final List<Shown> shown = new ArrayList<>();
 
     public IsolationReport(IsolationVerdict verdict) {
@@ -28,7 +28,7 @@ public final class IsolationReport implements TransactionReport {
         this.text = new TransactionText(verdict.history());
         if (verdict.decision() == Decision.BROKEN) {
             collect(true);
-            if (shown.isEmpty()) { // it is broken all the same, and these are the places to look at
+            if (shown.isEmpty()) { // no anomaly is forbidden by itself, so show all of them as leads
                 collect(false);
             }
         }
@@ -83,15 +83,15 @@ public final class IsolationReport implements TransactionReport {
         return facts;
     }
 
-    /** True if there was nothing to judge. */
+    /** Returns whether there was nothing to check. */
     private boolean isEmpty() {
         return verdict.strongest().isEmpty() && verdict.occurrences().isEmpty();
     }
 
-    /** The strongest models that hold, in one line. */
+    /** Returns one line that names the strongest models that hold. */
     String strongest() {
         if (isEmpty()) {
-            return "nothing was judged";
+            return "nothing was checked";
         }
         String holding = verdict.strongest().isEmpty()
                 ? "no model holds, not even read-uncommitted"
@@ -127,8 +127,8 @@ public final class IsolationReport implements TransactionReport {
             out.append('\n');
         }
         if (verdict.decision() == Decision.BROKEN && shown.isEmpty()) {
-            out.append("No single cycle shows it: in whatever order the values of each key were written, some read is"
-                    + " left over.\n");
+            out.append("No single cycle shows the violation, but every possible order of each key's versions leaves"
+                    + " some read unexplained.\n");
         }
         return out.toString();
     }

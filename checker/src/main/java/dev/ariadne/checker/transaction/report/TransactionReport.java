@@ -3,22 +3,22 @@ package dev.ariadne.checker.transaction.report;
 import dev.ariadne.checker.transaction.model.Decision;
 import java.util.List;
 
-/** A verdict on a history of transactions: in a line, in full, as a page and as data. */
+/** The verdict on a history of transactions, in several formats. */
 public interface TransactionReport {
     Decision decision();
 
-    /** The answer in one line. */
+    /** Returns the verdict in one line. */
     String headline();
 
-    /** What else is known whatever the answer is, a line each. */
+    /** Returns further facts that apply to any verdict, one per line. */
     List<String> facts();
 
-    /** What shows that the answer is no; empty if it is not. */
+    /** Returns the explanation of the violations, or an empty string if there are none. */
     String text();
 
-    /** All of it as a page, in one file; {@code source} names the history. */
+    /** Returns a self-contained HTML page. {@code source} is the history's name. */
     String html(String source);
 
-    /** The same as JSON. */
+    /** Returns the report as JSON. */
     String json();
 }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions in few words: steps with other keys than those that matter are counted, and long lists lose their beginning. */
+/**
+ * Formats transactions briefly. Steps on irrelevant keys are only counted, and long lists are shortened to their ends.
+ */
 final class TransactionText {
     private static final int STEPS_MAX = 12;
     private static final int ELEMENTS_MAX = 6;
@@ -22,12 +24,12 @@ final class TransactionText {
         this.history = history;
     }
 
-    /** What a transaction is called in a report, by its place in a cycle. */
+    /** Returns the name of the transaction at an index in a cycle. */
     static String name(int index) {
         return "T" + (index + 1);
     }
 
-    /** Who ran each transaction, when, and the steps that matter. */
+    /** Describes each transaction: its process, its events and its relevant steps. */
     List<String> transactions(Occurrence occurrence) {
         Set<@Nullable Object> keys = keys(occurrence);
         return occurrence.transactions().stream()
@@ -35,7 +37,7 @@ final class TransactionText {
                 .toList();
     }
 
-    /** The keys that matter; all if it is empty. */
+    /** Returns the relevant keys. An empty set means that all keys are relevant. */
     static Set<@Nullable Object> keys(Occurrence occurrence) {
         Set<@Nullable Object> keys = new LinkedHashSet<>();
         if (occurrence.reasons().isEmpty()) {
@@ -49,7 +51,7 @@ final class TransactionText {
         return keys;
     }
 
-    /** Why they are an anomaly, in sentences. */
+    /** Returns sentences that explain the anomaly. */
     List<String> reasons(Occurrence occurrence) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < occurrence.transactions().size(); i++) {
@@ -70,7 +72,7 @@ final class TransactionText {
         return reasons;
     }
 
-    /** Who ran a transaction, when, and how it ended if it is not committed. */
+    /** Describes a transaction's process and events, and its outcome unless it committed. */
     String place(int transaction) {
         String process = "process " + EdnWriter.excerpt(history.processName(transaction));
         int ended = history.ended(transaction);
@@ -85,7 +87,7 @@ final class TransactionText {
                 };
     }
 
-    /** The steps with those keys, or all. */
+    /** Formats the steps on the given keys, or all steps if the set is empty. */
     List<String> steps(int transaction, Set<@Nullable Object> keys) {
         List<String> told = new ArrayList<>();
         int left = 0;

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the rule of a workload found. */
+/** The report of a workload check. */
 public final class WorkloadReport implements TransactionReport {
     private final String workload;
     private final Findings findings;
     private final List<String> remarks;
 
-    /** What was found; {@code remarks} say how the history was read. */
+    /** Creates a report. {@code remarks} describe how the history was read. */
     public WorkloadReport(String workload, Findings findings, List<String> remarks) {
         this.workload = workload;
         this.findings = findings;

@@ -1,4 +1,7 @@
-/** Verdicts on isolation for people and programs: as text, as a page and as data. */
+/**
+ * Assertions and reports on transactions. Tests call {@link dev.ariadne.checker.transaction.report.Isolation}, and the
+ * reports render a verdict as text, HTML or JSON.
+ */
 @NullMarked
 package dev.ariadne.checker.transaction.report;
 

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers between accounts: every read of all accounts has the same total, and no balance below zero unless that is allowed. */
+/**
+ * Checks transfers between accounts. Every read of all accounts must have the same total, and no negative balance
+ * unless those are allowed.
+ */
 final class Bank {
     private final WorkloadOptions options;
     private final Findings findings = new Findings();
@@ -31,7 +34,7 @@ final class Bank {
         }
         bank.findings.fact("reads", reads);
         if (reads == 0) {
-            bank.findings.undecided("no read was answered");
+            bank.findings.undecided("no read succeeded");
         } else {
             bank.findings.fact("total", bank.total);
             bank.findings.fact("lowest total", bank.lowest);
@@ -42,8 +45,9 @@ final class Bank {
 
     private void read(Operation read) {
         if (!(read.output() instanceof Map<?, ?> balances)) {
-            throw new IllegalArgumentException(Findings.place(read)
-                    + ": a read of a bank returns a map of accounts to balances, not " + Findings.name(read.output()));
+            throw new IllegalArgumentException(
+                    Findings.place(read) + ": a read of a bank must return a map of accounts to balances, not "
+                            + Findings.name(read.output()));
         }
         String place = Findings.place(read);
         Set<?> known = accounts == null ? balances.keySet() : accounts;
@@ -56,7 +60,7 @@ final class Bank {
                 findings.forbidden(
                         "unexpected-key",
                         balance.getKey(),
-                        place + " read account " + account + ", which no one knows");
+                        place + " read account " + account + ", which is not in the first read");
             }
             if (balance.getValue() instanceof Long amount) {
                 sum += amount;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A register that one process reads and counts up: reads return the last value, writes write the next one, and it begins at 0. */
+/**
+ * Checks a register that one process reads and increments, starting at 0. Each read must return the last value, and
+ * each write must write the next one.
+ */
 final class Causal {
     private Causal() {}
 
@@ -30,7 +33,7 @@ final class Causal {
         }
         findings.fact("steps", steps);
         if (steps == 0) {
-            findings.undecided("no operation was answered");
+            findings.undecided("no operation succeeded");
         }
         return findings;
     }

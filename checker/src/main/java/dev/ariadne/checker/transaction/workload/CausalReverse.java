@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes that are seen together: whoever sees one sees all that had ended before it began. */
+/** Checks that a read that sees a write also sees every write that completed before that write was invoked. */
 final class CausalReverse {
     private CausalReverse() {}
 
@@ -40,7 +40,7 @@ final class CausalReverse {
         findings.fact("writes", writes.size());
         findings.fact("reads", reads);
         if (reads == 0) {
-            findings.undecided("no read was answered");
+            findings.undecided("no read succeeded");
         }
         return findings;
     }
@@ -54,10 +54,10 @@ final class CausalReverse {
             Operation read, Map<@Nullable Object, Operation> writes, List<Operation> ended, Findings findings) {
         if (!(read.output() instanceof Collection<?> all)) {
             throw new IllegalArgumentException(
-                    Findings.place(read) + ": a read returns all values, not " + Findings.name(read.output()));
+                    Findings.place(read) + ": a read must return all values, not " + Findings.name(read.output()));
         }
         Set<@Nullable Object> seen = new LinkedHashSet<>(all);
-        Operation latest = null; // of those seen, the one that began last
+        Operation latest = null; // the last invoked of the writes that were seen
         for (Object value : seen) {
             Operation write = writes.get(value);
             if (write != null
@@ -75,7 +75,7 @@ final class CausalReverse {
                         "missing",
                         write.argument(),
                         Findings.place(read) + " read " + Findings.name(latest.argument()) + " without "
-                                + Findings.name(write.argument()) + ", whose write had ended before that one began");
+                                + Findings.name(write.argument()) + ", which was written earlier");
             }
         }
     }

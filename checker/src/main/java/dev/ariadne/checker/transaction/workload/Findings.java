@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a rule found in a history, by kind: how often, and the first places in words. */
+/** The findings of a workload check, grouped by kind, with descriptions of the first few of each. */
 public final class Findings {
-    /** So many places of a kind are told. */
-    private static final int TOLD_MAX = 5;
+    /** The maximum number of descriptions for each kind. */
+    private static final int REPORTED_MAX = 5;
 
-    /** What is said of one kind. */
+    /** The findings of one kind. */
     public record Finding(String kind, boolean forbidden, List<Object> subjects, List<String> words) {}
 
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     private @Nullable String undecided;
 
-    /** Something that the rule forbids. */
+    /** Records a violation. */
     void forbidden(String kind, @Nullable Object subject, String words) {
         add(kind, true, subject, words);
     }
 
-    /** Something that is worth telling and that the rule allows. */
+    /** Records an observation that is worth reporting but is not a violation. */
     void allowed(String kind, @Nullable Object subject, String words) {
         add(kind, false, subject, words);
     }
@@ -35,17 +35,17 @@ public final class Findings {
         Finding finding = findings.computeIfAbsent(
                 kind, unused -> new Finding(kind, forbidden, new ArrayList<>(), new ArrayList<>()));
         finding.subjects.add(subject == null ? "nil" : subject);
-        if (finding.words.size() < TOLD_MAX) {
+        if (finding.words.size() < REPORTED_MAX) {
             finding.words.add(words);
         }
     }
 
-    /** A number or a value that is known whatever the answer is. */
+    /** Records a statistic that is reported with any verdict. */
     void fact(String name, @Nullable Object value) {
         facts.put(name, value);
     }
 
-    /** Says why nothing can be said, if nothing forbidden is found. */
+    /** Makes the verdict unknown for the given reason, unless there is a violation. */
     void undecided(String why) {
         undecided = why;
     }
@@ -57,12 +57,12 @@ public final class Findings {
         return undecided == null ? Decision.HOLDS : Decision.UNKNOWN;
     }
 
-    /** Why nothing can be said; null if something can. */
+    /** Returns why the history cannot be decided, or null if it can. */
     public @Nullable String undecided() {
         return undecided;
     }
 
-    /** By kind, in the order in which they came up. */
+    /** Returns the findings by kind, in order of first occurrence. */
     public List<Finding> findings() {
         return List.copyOf(findings.values());
     }

@@ -12,14 +12,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that are written once, and read in groups: of any two reads of a group, one has seen all that the other has seen. If each has
- * seen a write that the other has not, writes took effect in two orders.
+ * Checks keys that are written once and read in groups. Of any two reads of a group, one must have seen every write
+ * that the other saw. Otherwise the writes took effect in two different orders.
  */
 final class LongFork {
     private final Findings findings = new Findings();
     private final Set<@Nullable Object> written = new LinkedHashSet<>();
 
-    /** By the keys of a group: the first read with each set of keys that were there. */
+    /** For each group of keys, the first read that saw each subset of them. */
     private final Map<Set<@Nullable Object>, Map<Set<@Nullable Object>, Operation>> groups = new LinkedHashMap<>();
 
     private @Nullable Integer size;
@@ -42,7 +42,7 @@ final class LongFork {
         fork.groups.values().forEach(fork::compare);
         fork.findings.fact("reads", reads);
         if (reads == 0) {
-            fork.findings.undecided("no read was answered");
+            fork.findings.undecided("no read succeeded");
         }
         return fork.findings;
     }
@@ -67,7 +67,7 @@ final class LongFork {
         }
         if (steps.isEmpty()) {
             throw new IllegalArgumentException(Findings.place(operation)
-                    + ": a long fork is made of [[:w key 1]] and [[:r key nil] …], not "
+                    + ": a long-fork value must be [[:w key 1]] or [[:r key nil] …], not "
                     + Findings.name(operation.argument()));
         }
         return steps;
@@ -88,7 +88,7 @@ final class LongFork {
         size = wanted;
         if (keys.size() != wanted) {
             throw new IllegalArgumentException(Findings.place(read) + " read " + keys.size() + " keys, not " + wanted
-                    + ": all reads are of groups of the same size, which --group-size gives");
+                    + "; all reads must have the same group size, which --group-size sets");
         }
         groups.computeIfAbsent(keys, unused -> new LinkedHashMap<>()).putIfAbsent(there, read);
     }
@@ -107,7 +107,7 @@ final class LongFork {
                                     all.get(j).getValue().invoked().event()),
                             Findings.place(all.get(i).getValue()) + " saw the write of " + only(first, second)
                                     + " and not that of " + only(second, first) + "; "
-                                    + Findings.place(all.get(j).getValue()) + " saw it the other way round");
+                                    + Findings.place(all.get(j).getValue()) + " saw the opposite");
                 }
             }
         }

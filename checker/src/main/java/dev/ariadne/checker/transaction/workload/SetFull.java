@@ -15,16 +15,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set that only grows and is read as a whole: what is known to be in it stays. An element is known from the end of its add, or from
- * the end of the first read that shows it.
+ * Checks a grow-only set that is read as a whole: an element that is known to be present must stay. An element is known
+ * once its addition completes, or once the first read that shows it completes.
  */
 final class SetFull {
-    /** What is known of an element. */
+    /** The observations of one element. */
     private static final class Element {
         boolean added;
         int known = Integer.MAX_VALUE;
 
-        /** Numbers of the reads that show it, which ascend. */
+        /** The indices of the reads that show the element, in ascending order. */
         final List<Integer> reads = new ArrayList<>();
     }
 
@@ -64,7 +64,7 @@ final class SetFull {
 
     private void read(Operation read) {
         if (!(read.output() instanceof Collection<?> all)) {
-            throw new IllegalArgumentException(Findings.place(read) + ": a read of a set returns its elements, not "
+            throw new IllegalArgumentException(Findings.place(read) + ": a read of a set must return its elements, not "
                     + Findings.name(read.output()));
         }
         Set<@Nullable Object> seen = new LinkedHashSet<>();
@@ -76,7 +76,8 @@ final class SetFull {
             }
             Element element = elements.computeIfAbsent(each, unused -> new Element());
             if (!element.added && element.reads.isEmpty()) {
-                findings.forbidden("unexpected", each, Findings.place(read) + " read " + name + ", which nobody added");
+                findings.forbidden(
+                        "unexpected", each, Findings.place(read) + " read " + name + ", which was never added");
             }
             element.known = Math.min(element.known, end(read));
             element.reads.add(reads.size());
@@ -113,11 +114,11 @@ final class SetFull {
         findings.fact("stable", stable);
         findings.fact("never read", neverRead);
         if (stable == 0) {
-            findings.undecided("no element is known to be there to the end");
+            findings.undecided("no element is known to have survived to the end");
         }
     }
 
-    /** Tells an element that is there in the end, and that some read after it was known missed. */
+    /** Reports a surviving element that some read missed after it was known. */
     private void stale(@Nullable Object name, Element element, int after) {
         int expected = reads.size() - 1;
         for (int i = element.reads.size() - 1; i >= 0 && element.reads.get(i) == expected; i--) {

@@ -3,18 +3,18 @@ package dev.ariadne.checker.transaction.workload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules of workloads leave open.
+ * The options of the workload checks.
  *
- * @param negativeBalances whether accounts of a bank may be overdrawn
- * @param total what all accounts of a bank have together; null if the first read tells
- * @param linearizable whether an element of a set has to be there in every read from the moment on at which it is known
- * @param groupSize how many keys of a long fork are read together; null if the first read tells
+ * @param negativeBalances whether bank accounts may be overdrawn
+ * @param total the sum of all bank accounts, or null to take it from the first read
+ * @param linearizable whether a set element must be in every read that is invoked after the element is known
+ * @param groupSize the number of keys that a long-fork read covers, or null to take it from the first read
  */
 public record WorkloadOptions(
         boolean negativeBalances,
         @Nullable Long total,
         boolean linearizable,
         @Nullable Integer groupSize) {
-    /** What Jepsen does unless told otherwise. */
+    /** Jepsen's defaults. */
     public static final WorkloadOptions USUAL = new WorkloadOptions(false, null, false, null);
 }

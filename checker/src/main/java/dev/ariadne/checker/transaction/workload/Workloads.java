@@ -3,17 +3,17 @@ package dev.ariadne.checker.transaction.workload;
 import dev.ariadne.checker.history.History;
 import java.util.List;
 
-/** Jepsen's workloads by the names that its tests have. */
+/** The checks for Jepsen's standard workloads, under Jepsen's names. */
 public final class Workloads {
-    /** What {@link #check} knows. */
+    /** The names that {@link #check} accepts. */
     public static final List<String> NAMES = List.of("bank", "set-full", "long-fork", "causal", "causal-reverse");
 
     private Workloads() {}
 
     /**
-     * What the rule of a workload finds in a history of it.
+     * Checks the history of the named workload.
      *
-     * @throws IllegalArgumentException if there is no such workload, or an operation is none of it
+     * @throws IllegalArgumentException if the workload does not exist or does not support one of the operations
      */
     public static Findings check(String name, History history, WorkloadOptions options) {
         return switch (name) {

@@ -1,4 +1,4 @@
-/** Jepsen's workloads whose histories are judged by a rule of their own. */
+/** Checks for those of Jepsen's workloads that have their own invariant. */
 @NullMarked
 package dev.ariadne.checker.transaction.workload;
 

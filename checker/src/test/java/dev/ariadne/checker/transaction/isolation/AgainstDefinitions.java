@@ -12,15 +12,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the checker to the definitions of the models, on small random histories. */
+/** Compares the checker with the definitions of the models, on small random histories. */
 final class AgainstDefinitions {
     private AgainstDefinitions() {}
 
-    /** What is wrong with the verdict on the history of that seed; null if nothing is. */
+    /** Describes the error in the verdict on a seed's history, or returns null if it is correct. */
     static @Nullable String disagreement(ObjectKind kind, long seed) {
         TransactionHistory history = RandomTransactions.of(kind, seed);
         if (IntStream.range(0, history.size()).noneMatch(history::ok)) {
-            return null; // nothing to judge
+            return null; // nothing to check
         }
         IsolationVerdict verdict = IsolationChecker.check(history, ConsistencyModel.STRICT_SERIALIZABLE);
         Set<ConsistencyModel> defined = defined(history);
@@ -53,7 +53,7 @@ final class AgainstDefinitions {
             });
             Map<String, Integer> defined = NaiveCycles.of(history, time);
             if (kind == ObjectKind.RW_REGISTER && found.size() == defined.size() + 1) {
-                found.keySet().retainAll(defined.keySet()); // one more that the search for an order found
+                found.keySet().retainAll(defined.keySet()); // an additional cycle that the order search found
             }
             if (!found.equals(defined)) {
                 return kind.title() + " seed " + seed + ", " + time + ": defined " + defined + ", found " + found;
@@ -62,7 +62,7 @@ final class AgainstDefinitions {
         return null;
     }
 
-    /** The models from that one on that are looked at. */
+    /** Returns the tested models, starting with {@code weakest}. */
     private static Set<ConsistencyModel> defined(ConsistencyModel weakest) {
         Set<ConsistencyModel> models = EnumSet.copyOf(ConsistencyModel.DECIDED);
         models.removeIf(model -> !model.implies(weakest));

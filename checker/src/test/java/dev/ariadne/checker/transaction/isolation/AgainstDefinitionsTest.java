@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Small random histories, as many as {@code -Dfuzz.transactions} says. */
+/** Checks small random histories. {@code -Dfuzz.transactions} sets their number. */
 class AgainstDefinitionsTest {
     @ParameterizedTest
     @EnumSource

@@ -9,8 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the transactions of a small history on a database, in every order that a level allows, until one gives the answers that the
- * history has. What takes its snapshot when, who may commit beside whom, and whom time puts in front, is all that the levels differ in.
+ * Runs the transactions of a small history on a model database, in every order that a level allows, until one
+ * reproduces the recorded reads. The levels differ only in when snapshots are taken, which transactions may commit
+ * concurrently, and which time order applies.
  */
 final class BruteOrders {
     private enum Stage {
@@ -22,20 +23,20 @@ final class BruteOrders {
     private final TransactionHistory history;
     private final boolean lists;
 
-    /** Whether transactions write at the point at which they read. */
+    /** Whether a transaction reads and commits at the same point. */
     private final boolean atOnce;
 
-    /** Whether a transaction may not commit if another one has written the same since its snapshot. */
+    /** Whether a transaction must abort if another has written the same key since its snapshot. */
     private final boolean firstCommitterWins;
 
     private final boolean processes;
     private final boolean realTime;
     private final Stage[] stages;
 
-    /** By key: what was written, in order. */
+    /** The values written to each key, in order. */
     private final List<List<Object>> store = new ArrayList<>();
 
-    /** By transaction: how long the lists of the store were when it read. */
+    /** For each transaction, the lengths of the store's lists at its snapshot. */
     private final int[][] snapshots;
 
     private BruteOrders(TransactionHistory history, ConsistencyModel model) {
@@ -53,7 +54,7 @@ final class BruteOrders {
         }
     }
 
-    /** Whether the history can be one of that model, which is prefix or stronger. */
+    /** Returns whether the history satisfies a model, which must be prefix consistency or stronger. */
     static boolean holds(TransactionHistory history, ConsistencyModel model) {
         return new BruteOrders(history, model).goesOn();
     }
@@ -96,7 +97,7 @@ final class BruteOrders {
         return history.process(first) == history.process(second);
     }
 
-    /** Whether the transaction would read now what it has read. */
+    /** Returns whether the transaction would get its recorded reads in the current state. */
     private boolean reads(int transaction) {
         for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
             if (history.isRead(step) && history.value(step) != TransactionHistory.UNKNOWN) {
@@ -115,7 +116,7 @@ final class BruteOrders {
         return true;
     }
 
-    /** Whether a step shows what its own transaction appended, and so behind which elements that lies. */
+    /** Returns whether a read shows its own transaction's append, and therefore the elements before that append. */
     private boolean readAfterAppend(int read) {
         for (int step = history.firstStep(history.transactionOf(read)); lists && step < read; step++) {
             if (history.isRead(read) && !history.isRead(step) && history.key(step) == history.key(read)) {
@@ -129,7 +130,7 @@ final class BruteOrders {
         return values.isEmpty() ? null : values.get(values.size() - 1);
     }
 
-    /** Commits a transaction, if it may, and tries what can follow. */
+    /** Commits a transaction if it may, and tries all continuations. */
     private boolean commits(int transaction) {
         int from = history.firstStep(transaction);
         int to = history.stepsEnd(transaction);

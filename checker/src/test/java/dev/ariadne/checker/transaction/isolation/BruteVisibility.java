@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Read atomic and causal consistency by their axioms (Biswas and Enea 2019), tried with every order of the transactions of a small
- * history: each reads the version of some transaction before it, and all others that write the key, and that it can see, come before that
- * one.
+ * Checks read atomic and causal consistency by their axioms (Biswas and Enea 2019), trying every order of a small
+ * history. Each read must return the version of an earlier transaction, and every other visible writer of the key must
+ * precede that one.
  */
 final class BruteVisibility {
     private static final int INITIAL = -1;
     private static final int IMPOSSIBLE = -2;
 
-    /** What a transaction read was its own. */
+    /** The source of a read of the transaction's own write. */
     private static final int OWN = -3;
 
     private final TransactionHistory history;
@@ -56,7 +56,7 @@ final class BruteVisibility {
 
     private boolean fits() {
         int size = order.size();
-        boolean[][] sees = new boolean[size][size]; // the later one sees the earlier one
+        boolean[][] sees = new boolean[size][size]; // whether the later transaction sees the earlier one
         int[][] sources = new int[size][];
         for (int at = 0; at < size; at++) {
             int transaction = order.get(at);
@@ -117,7 +117,10 @@ final class BruteVisibility {
         return false;
     }
 
-    /** The place in the order of the transaction before {@code at} after which the key had what the read returned. */
+    /**
+     * Returns the position before {@code at} of the transaction that left the key with the value that the read
+     * returned.
+     */
     private int source(int at, int read) {
         int key = history.key(read);
         int transaction = order.get(at);
@@ -150,7 +153,7 @@ final class BruteVisibility {
                 writer = before;
             }
         }
-        // what a transaction appended itself shows behind which elements it lies
+        // a transaction's own append reveals which elements precede it
         return own.isEmpty() || found == writer ? found : IMPOSSIBLE;
     }
 }

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cycles of a small history, by the definitions of Adya's phenomena: every pair of transactions is asked for its dependency, every
- * cycle is walked, and of those on the same transactions only what no worse one implies is left.
+ * Finds the cycles of a small history by the definitions of Adya's phenomena. It computes the dependency of every pair,
+ * walks every cycle, and keeps for each component only those that no worse cycle implies.
  */
 final class NaiveCycles {
     private static final List<String> KINDS = List.of("ww", "wr", "rw", "process", "realtime");
 
-    /** What each class implies, in the same component. */
+    /** The classes that each class implies within a component. */
     private static final Map<String, List<String>> IMPLIED = Map.of(
             "G0", List.of("G1c"),
             "G1c", List.of(),
@@ -30,10 +30,10 @@ final class NaiveCycles {
     private final boolean lists;
     private final int size;
 
-    /** By pair: the place of the strongest dependency in {@link #KINDS}, or -1. */
+    /** For each pair, the index of its strongest dependency in {@link #KINDS}, or -1. */
     private final int[][] edges;
 
-    /** By first transaction of the component and name: the length of the shortest cycle. */
+    /** The length of the shortest cycle, by the component's first transaction and the cycle's name. */
     private final Map<Integer, Map<String, Integer>> found = new TreeMap<>();
 
     private NaiveCycles(TransactionHistory history, Time time) {
@@ -48,7 +48,7 @@ final class NaiveCycles {
         }
     }
 
-    /** The names of the cycles, each with the length of its shortest. */
+    /** Returns the name of each kind of cycle with the length of its shortest instance. */
     static Map<String, Integer> of(TransactionHistory history, Time time) {
         NaiveCycles cycles = new NaiveCycles(history, time);
         for (int start = 0; start < cycles.size; start++) {
@@ -86,7 +86,7 @@ final class NaiveCycles {
             found.computeIfAbsent(component(first), unused -> new TreeMap<>())
                     .merge(name(kinds), path.size(), Math::min);
         }
-        for (int next = first + 1; next < size; next++) { // each cycle from its first transaction
+        for (int next = first + 1; next < size; next++) { // walk each cycle only from its first transaction
             if (edges[last][next] >= 0 && !path.contains(next)) {
                 path.add(next);
                 walk(path);
@@ -95,7 +95,7 @@ final class NaiveCycles {
         }
     }
 
-    /** The first transaction that is on a cycle with that one. */
+    /** Returns the first transaction that shares a cycle with the given one. */
     private int component(int transaction) {
         boolean[][] reach = new boolean[size][size];
         for (int a = 0; a < size; a++) {
@@ -154,7 +154,7 @@ final class NaiveCycles {
         return next && time == Time.PROCESS ? 3 : -1;
     }
 
-    /** Whether a step of one transaction depends so on a step of an earlier one, with the same key. */
+    /** Returns whether two steps on the same key have the given kind of dependency. */
     private boolean depends(String kind, int first, int second) {
         boolean firstReads = history.isRead(first);
         boolean secondReads = history.isRead(second);
@@ -187,7 +187,7 @@ final class NaiveCycles {
         return Objects.requireNonNull(history.argument(write));
     }
 
-    /** Whether a read of a register comes before all writes of its own transaction to it; of lists that does not matter. */
+    /** Returns whether a register read precedes its transaction's writes to the key. Always true for lists. */
     private boolean outer(int read) {
         for (int step = history.firstStep(history.transactionOf(read)); step < read; step++) {
             if (!lists && !history.isRead(step) && history.key(step) == history.key(read)) {
@@ -197,7 +197,10 @@ final class NaiveCycles {
         return true;
     }
 
-    /** Whether a write replaced what a read saw of a register: the initial state, or what its own transaction had read too. */
+    /**
+     * Returns whether a write replaced the version that a read saw: the initial state, or one that the writer had also
+     * read.
+     */
     private boolean replaced(int read, int write) {
         if (history.argument(read) == null) {
             return true;
@@ -219,7 +222,10 @@ final class NaiveCycles {
         return list.isEmpty() ? null : list.get(list.size() - 1);
     }
 
-    /** The element of a key in front of that of an append: of the longest read, or its last if it does not show the append. */
+    /**
+     * Returns the element before an append in the longest read, or that read's last element if it does not show the
+     * append.
+     */
     private @Nullable Object before(int key, int append) {
         List<?> longest = List.of();
         for (int step = 0; step < history.steps(); step++) {

@@ -11,8 +11,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few transactions of a few processes on a few keys, of a database that promises little: writes are installed in some order, and a read
- * returns some version, mostly a recent one. The same seed gives the same history.
+ * Generates a few transactions on a few keys of a weak database. Writes are installed in some order, and a read returns
+ * some version, usually a recent one. The same seed gives the same history.
  */
 final class RandomTransactions {
     private static final int TRANSACTIONS_MAX = 5;
@@ -38,16 +38,16 @@ final class RandomTransactions {
     private final TransactionRecorder recorder;
     private final int keys;
 
-    /** By key: what is written at some time, in the order in which it is installed. */
+    /** All values that are ever written to each key, in installation order. */
     private final List<List<Integer>> versions = new ArrayList<>();
 
     private final List<List<Step>> planned = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
 
-    /** How many versions of each key there are by now, as far as good clients know. */
+    /** The current number of versions of each key, as well-behaved reads see it. */
     private final int[] current;
 
-    /** How often a read returns any version at all, in percent. */
+    /** The percentage of reads that return an arbitrary version. */
     private final int wild;
 
     private RandomTransactions(ObjectKind kind, long seed) {
@@ -67,7 +67,7 @@ final class RandomTransactions {
         for (int key = 0; key < keys; key++) {
             versions.add(new ArrayList<>());
         }
-        boolean many = random.nextInt(10) == 0; // to try all orders of them takes long
+        boolean many = random.nextInt(10) == 0; // trying all orders of more transactions takes too long
         int count = many ? TRANSACTIONS_MAX : 2 + random.nextInt(TRANSACTIONS_MAX - 2);
         int value = 1;
         for (int i = 0; i < count; i++) {
@@ -116,7 +116,7 @@ final class RandomTransactions {
 
     private void end(Client client, Outcome outcome) {
         List<Step> steps = client.steps == null ? List.of() : client.steps;
-        int[] seen = new int[keys]; // how many versions, + 1
+        int[] seen = new int[keys]; // the number of versions, plus 1
         List<List<Integer>> own = new ArrayList<>();
         for (int key = 0; key < keys; key++) {
             own.add(new ArrayList<>());

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A history of transactions with what is known of it, from the directory {@code transactions} beside that of recorded histories, as the
- * table there describes it.
+ * A recorded history of transactions with its known verdict, as listed in the table in the directory
+ * {@code transactions} next to the recorded histories.
  */
 record RecordedTransactions(Path path, String form, String model, String strongest, String anomalies, String options) {
-    /** All of them with one of those models; the test is skipped if they are not there. */
+    /** Returns all histories with one of the given models. The test is skipped if they are missing. */
     static List<RecordedTransactions> all(String... models) throws IOException {
         Path directory = Path.of(System.getProperty("checker.histories", "no property checker.histories"))
                 .resolveSibling("transactions");
@@ -36,7 +36,7 @@ record RecordedTransactions(Path path, String form, String model, String stronge
         return model.equals("list-append") ? ObjectKind.LIST_APPEND : ObjectKind.RW_REGISTER;
     }
 
-    /** The model that the table asks for. */
+    /** Returns the level that the table specifies. */
     ConsistencyModel level() {
         for (String option : options.split(" ", -1)) {
             if (option.startsWith("consistency-models=")) {
@@ -52,7 +52,7 @@ record RecordedTransactions(Path path, String form, String model, String stronge
         return new WorkloadOptions(negative, null, false, groupSize);
     }
 
-    /** Names of models, as the table has them: {@code none}, or several with a plus between. */
+    /** Formats models as in the table: {@code none}, or names joined by a plus sign. */
     static Set<String> names(Set<ConsistencyModel> models) {
         Set<String> names = new TreeSet<>();
         models.forEach(model -> names.add(model.title()));

@@ -40,7 +40,7 @@ class RecordedTransactionsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("workloads")
-    void the_rules_of_workloads_find_what_is_wrong(RecordedTransactions recorded) throws IOException {
+    void workload_checks_find_the_known_violations(RecordedTransactions recorded) throws IOException {
         History history = JepsenReader.read(recorded.path(), false);
         Findings findings = Workloads.check(recorded.model(), history, recorded.workloadOptions());
         assertThat(findings.decision())

@@ -9,10 +9,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One element of a set, with the operations on it that are open. A state of it is a number: whether it is there, which of the
- * operations that will answer have taken effect already, and how many of the lost ones, of which it does not matter which.
+ * Tracks one element of a set and its open operations. A state is a long that encodes whether the element is present,
+ * which open successful operations have taken effect, and how many indeterminate additions and removals have.
  */
-final class Member {
+final class SetMember {
     private static final int OPEN_MAX = 40;
     private static final int LOST_BITS = 11;
     private static final int ADDS_AT = OPEN_MAX + 1;
@@ -24,20 +24,20 @@ final class Member {
     private int lostAdds;
     private int lostRemoves;
 
-    /** Makes room for an operation that will answer. Returns its place, or -1 if there is none. */
+    /** Allocates a slot for an operation that will succeed. Returns -1 if none is free. */
     int open(Change change) {
-        int place = 0;
-        while (place < OPEN_MAX && open[place] != null) {
-            place++;
+        int slot = 0;
+        while (slot < OPEN_MAX && open[slot] != null) {
+            slot++;
         }
-        if (place == OPEN_MAX) {
+        if (slot == OPEN_MAX) {
             return -1;
         }
-        open[place] = change;
-        return place;
+        open[slot] = change;
+        return slot;
     }
 
-    /** Counts an operation of unknown outcome. False if there are too many. */
+    /** Counts an indeterminate operation. Returns false if there are too many. */
     boolean lose(Change change) {
         if (change.adds()) {
             lostAdds++;
@@ -47,20 +47,20 @@ final class Member {
         return Math.max(lostAdds, lostRemoves) <= LOST_MASK;
     }
 
-    /** The states in which the operation at {@code place} is over, once it is. */
-    long[] complete(long[] states, int place) {
-        long bit = 2L << place;
+    /** Returns the states after the operation in a slot completes. */
+    long[] complete(long[] states, int slot) {
+        long bit = 2L << slot;
         return minimal(Arrays.stream(reachable(states))
                 .filter(state -> (state & bit) != 0)
                 .map(state -> state & ~bit)
                 .toArray());
     }
 
-    void close(int place) {
-        open[place] = null;
+    void close(int slot) {
+        open[slot] = null;
     }
 
-    /** The states in which the element is there, or is not. */
+    /** Returns the reachable states in which the element's presence matches {@code there}. */
     long[] seen(long[] states, boolean there) {
         if (states.length == 1 && (states[0] & 1) == (there ? 1 : 0) && isQuiet()) {
             return states;
@@ -79,7 +79,7 @@ final class Member {
         return true;
     }
 
-    /** All states to which open operations lead. */
+    /** Returns all states reachable through open operations. */
     private long[] reachable(long[] states) {
         Set<Long> found = new LinkedHashSet<>();
         Deque<Long> rest = new ArrayDeque<>();
@@ -90,13 +90,13 @@ final class Member {
         while (!rest.isEmpty()) {
             long state = rest.remove();
             boolean there = (state & 1) != 0;
-            for (int place = 0; place < OPEN_MAX; place++) {
-                Change change = open[place];
+            for (int slot = 0; slot < OPEN_MAX; slot++) {
+                Change change = open[slot];
                 boolean possible = change != null
-                        && (state & 2L << place) == 0
+                        && (state & 2L << slot) == 0
                         && (change.changes() == null || change.changes() == (there != change.adds()));
                 if (change != null && possible) {
-                    add(found, rest, (state & ~1L) | (change.adds() ? 1 : 0) | 2L << place);
+                    add(found, rest, (state & ~1L) | (change.adds() ? 1 : 0) | 2L << slot);
                 }
             }
             if (!there && (state >>> ADDS_AT & LOST_MASK) < lostAdds) {
@@ -114,7 +114,7 @@ final class Member {
         }
     }
 
-    /** Without those that only use more of what is lost than another does. */
+    /** Removes each state that differs from another only by using more indeterminate operations. */
     private static long[] minimal(long[] states) {
         long[] minimal = Arrays.stream(states)
                 .distinct()

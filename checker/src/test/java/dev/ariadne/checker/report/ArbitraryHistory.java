@@ -9,12 +9,12 @@ import dev.ariadne.checker.model.Models;
 import java.util.List;
 import java.util.Random;
 
-/** A small history of operations, answers and outcomes drawn at random from the few that a model knows. */
-record Noise(String name, Model<?> model, History history) {
+/** A small history whose operations, responses and outcomes are chosen at random from those that a model supports. */
+record ArbitraryHistory(String name, Model<?> model, History history) {
     private static final int PROCESSES = 4;
     private static final int OPERATIONS_MAX = 8;
 
-    /** Function, argument and answer. */
+    /** Each entry is a function, an argument and a response. */
     private static final List<List<String>> STORE = List.of(
             List.of("put", "\"a\"", "nil"),
             List.of("put", "\"b\"", "nil"),
@@ -48,7 +48,7 @@ record Noise(String name, Model<?> model, History history) {
             List.of("txn", "[[:read x 1] [:write y 2]]", "[[:read x 1] [:write y 2]]"),
             List.of("txn", "[[:read y 2] [:write x 1]]", "[[:read y 2] [:write x 1]]"));
 
-    static Noise make(Random random) {
+    static ArbitraryHistory make(Random random) {
         return switch (random.nextInt(4)) {
             case 0 -> make("key-value", STORE, random);
             case 1 -> make("append-kv", STRINGS, random);
@@ -57,7 +57,7 @@ record Noise(String name, Model<?> model, History history) {
         };
     }
 
-    private static Noise make(String name, List<List<String>> calls, Random random) {
+    private static ArbitraryHistory make(String name, List<List<String>> calls, Random random) {
         Recorder recorder = new Recorder();
         int[] open = new int[PROCESSES];
         Object[] answers = new Object[PROCESSES];
@@ -77,6 +77,6 @@ record Noise(String name, Model<?> model, History history) {
                 operations++;
             }
         }
-        return new Noise(name, Models.named(name, null), recorder.history());
+        return new ArbitraryHistory(name, Models.named(name, null), recorder.history());
     }
 }

@@ -15,22 +15,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Histories of which all but a few operations are relaxed, as {@link Core} says, and whether there is an order of such a one. */
-final class Relaxed<S> {
-    /** Whether there is an order. */
+/** Answers queries about a history in which all but a few operations are relaxed, as defined in {@link Core}. */
+final class RelaxedHistory<S> {
+    /** Whether a valid order exists. */
     enum Order {
         EXISTS,
         NONE,
-        /** The budget did not suffice. */
+        /** The budget ran out. */
         UNKNOWN
     }
 
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
-    /** A question that takes more steps is reason to keep places where others can begin: so far from the end, and each so many times. */
+    /**
+     * A query that takes more steps than this triggers the creation of checkpoints. The last checkpoint is
+     * {@link #NEAR} events from the end, and each earlier one is {@link #APART} times as far.
+     */
     private static final int STEPS_MANY = 4_000;
 
-    /** How many events can be passed over in about the time of a step. */
+    /** The number of events that can be skipped in about the time of one step. */
     private static final int EVENTS_PER_STEP = 8;
 
     private static final int NEAR = 512;
@@ -39,28 +42,31 @@ final class Relaxed<S> {
     private final Model<S> model;
     private final Prefix prefix;
 
-    /** The model, if the object is a cell. */
+    /** The model if the object is a cell, and null otherwise. */
     private final @Nullable CellModel cells;
 
-    /** If it is a cell: by value the last operation that leaves it. */
+    /** For a cell, the last operation that writes each value. */
     private final Map<Cell, Integer> leaving = new LinkedHashMap<>();
 
-    /** If it is a cell: by number the operation before that leaves the same value, or {@link #NOBODY}. */
+    /** For a cell, the previous operation that writes the same value as each operation, or {@link #NONE}. */
     private final int[] leavingBefore;
 
-    /** What is of use where nothing is known of values: all that may change something. */
+    /** The operations that may change the state. All of them are useful if the model is not a cell. */
     private final BitSet changing = new BitSet();
 
-    /** Where every question can begin: everything is needed up to {@link #since}. */
+    /** The checkpoint from which any query can start. All operations up to {@link #since} are needed. */
     private final Beginning<S> first;
 
-    /** Up to which event nothing is relaxed. */
+    /** The event up to which no operation is relaxed. */
     private final int since;
 
-    /** Where questions can begin that need nothing of what comes before but after {@link #since}; by their steps. */
+    /** Checkpoints by step, for queries that need no operation between {@link #since} and the checkpoint. */
     private final NavigableMap<Integer, Beginning<S>> later = new TreeMap<>();
 
-    /** Whether some question was long, so that there should be such places; and whether they were looked for. */
+    /**
+     * Whether some query was long enough to justify checkpoints. {@link #isDivided} is true once they have been
+     * created.
+     */
     private boolean isLong;
 
     private boolean isDivided;
@@ -68,17 +74,17 @@ final class Relaxed<S> {
     private final long stepsToDivide;
     private long steps;
 
-    /** What all questions have in common that begin here. */
+    /** A checkpoint: the search state shared by all queries that start here. */
     private static final class Beginning<S> {
-        /** How many of the prefix's steps that is. */
+        /** The number of the prefix's steps before this checkpoint. */
         final int steps;
 
         final Frontier<S> frontier;
 
-        /** By number. */
+        /** The slot of each operation. */
         final int[] slots;
 
-        /** Those that are in a slot. */
+        /** The operations that occupy a slot. */
         final BitSet begun;
 
         Beginning(int steps, Frontier<S> frontier, int[] slots, BitSet begun) {
@@ -89,17 +95,17 @@ final class Relaxed<S> {
         }
     }
 
-    Relaxed(Model<S> model, Prefix prefix) {
+    RelaxedHistory(Model<S> model, Prefix prefix) {
         this(model, prefix, 0, 0, 0);
     }
 
     /**
-     * Histories in which nothing is relaxed that completes up to event {@code since}, if that is not 0.
+     * Creates queries in which no operation that completes up to event {@code since} is relaxed, unless that is 0.
      *
-     * @param stepsToBegin how many steps it may take to come there
-     * @param stepsToDivide how many more it may take to find places from which further questions can go on
+     * @param stepsToBegin the budget for reaching that event
+     * @param stepsToDivide the additional budget for creating checkpoints
      */
-    Relaxed(Model<S> model, Prefix prefix, int since, long stepsToBegin, long stepsToDivide) {
+    RelaxedHistory(Model<S> model, Prefix prefix, int since, long stepsToBegin, long stepsToDivide) {
         this.model = model;
         this.prefix = prefix;
         this.stepsToDivide = stepsToDivide;
@@ -113,7 +119,7 @@ final class Relaxed<S> {
         for (int number = 0; number < leavingBefore.length; number++) {
             Cell left = access(number).leaves();
             Integer before = left == null ? null : leaving.put(left, number);
-            leavingBefore[number] = before == null ? NOBODY : before;
+            leavingBefore[number] = before == null ? NONE : before;
         }
     }
 
@@ -121,12 +127,12 @@ final class Relaxed<S> {
         return Objects.requireNonNull(cells).access(prefix.operation(number));
     }
 
-    /** Steps taken by all questions so far: of the model, and invocations and completions gone through. */
+    /** Returns the steps used by all queries so far, counting model steps, invocations and completions. */
     long steps() {
         return steps;
     }
 
-    /** Steps taken before the first question. */
+    /** Returns the steps used before the first query. */
     long stepsToBegin() {
         return first.frontier.steps();
     }
@@ -141,7 +147,7 @@ final class Relaxed<S> {
         return play(none, frontier, prefix.completed(), changing, end);
     }
 
-    /** Goes on from a beginning to another step: with what is needed, and with what is of use. */
+    /** Advances from a checkpoint to step {@code end}, with the needed operations and the useful optional ones. */
     private Beginning<S> play(Beginning<S> from, Frontier<S> frontier, BitSet needed, BitSet useful, int end) {
         int[] slots = from.slots.clone();
         BitSet begun = (BitSet) from.begun.clone();
@@ -161,7 +167,7 @@ final class Relaxed<S> {
         return new Beginning<>(step, frontier, slots, begun);
     }
 
-    /** Whether some order contains the {@code needed} operations, and any selection of the others. */
+    /** Returns whether the {@code needed} operations and some selection of the others have a valid order. */
     Order order(BitSet needed, long stepBudget) {
         if (first.frontier.gaveUp()) {
             return Order.UNKNOWN;
@@ -185,7 +191,7 @@ final class Relaxed<S> {
         return frontier.isEmpty() ? Order.NONE : Order.EXISTS;
     }
 
-    /** Where the first of the needed operations is invoked, of those that are not needed anyway. */
+    /** Returns the step of the first needed invocation, ignoring operations that every query needs. */
     private int firstNeeded(BitSet needed) {
         return needed.stream()
                 .filter(this::isLate)
@@ -198,7 +204,7 @@ final class Relaxed<S> {
         return prefix.operation(number).deadline() > since;
     }
 
-    /** Goes through the history with nothing needed, as far as the steps for that go, and keeps some places on the way. */
+    /** Runs through the history with every operation optional, as far as the budget allows, and saves checkpoints. */
     private void divide() {
         Frontier<S> frontier = first.frontier.fork(stepsToDivide);
         first.begun.stream().filter(prefix::isCompleted).forEach(number -> frontier.relax(first.slots[number]));
@@ -218,12 +224,12 @@ final class Relaxed<S> {
     }
 
     /**
-     * The others that an order may have use for.
+     * Returns the optional operations that a valid order might use.
      *
-     * <p>What changes nothing is of none. Of a cell, neither is what leaves a value that is never asked for: not by what is
-     * needed, nor by what leaves one that is. For take an order, and all such operations out of it. Whatever asks for a value finds
-     * what the last change before left; that value being asked for, this change was not taken out. (An operation that asks for
-     * any value but one has use for everything.)
+     * <p>A read-only operation is never useful. For a cell, a write is useful only if its value is required by a needed
+     * operation or by another useful write. To see why, remove all other writes from a valid order. Each operation that
+     * requires a value gets it from the preceding write, and that write was not removed. If an operation accepts any
+     * value except one, every write is useful.
      */
     BitSet useful(BitSet needed) {
         BitSet useful = cells == null ? (BitSet) changing.clone() : suppliers(needed);
@@ -231,7 +237,7 @@ final class Relaxed<S> {
         return useful;
     }
 
-    /** Those that leave a value asked for. */
+    /** Returns the operations that write a value that the needed ones require, directly or indirectly. */
     private BitSet suppliers(BitSet needed) {
         BitSet suppliers = new BitSet();
         Deque<Integer> asking = new ArrayDeque<>();
@@ -244,8 +250,8 @@ final class Relaxed<S> {
             }
             Cell value = access.requires();
             if (value != null && asked.add(value)) {
-                int number = leaving.getOrDefault(value, NOBODY);
-                for (; number != NOBODY; number = leavingBefore[number]) {
+                int number = leaving.getOrDefault(value, NONE);
+                for (; number != NONE; number = leavingBefore[number]) {
                     asking.add(number);
                     suppliers.set(number);
                 }

@@ -2,8 +2,11 @@ package dev.ariadne.checker.search;
 
 import java.util.Arrays;
 
-/** How configurations were reached: nodes, each an operation linearized at a time, after what its parent stands for. */
-final class Arena {
+/**
+ * A tree that records how each configuration was reached. A node is one operation, linearized at some time after its
+ * parent.
+ */
+final class PathTree {
     /** The node before any operation. */
     static final int ROOT = -1;
 
@@ -24,7 +27,7 @@ final class Arena {
         return size++;
     }
 
-    /** The nodes from the root to {@code last}. */
+    /** Returns the nodes on the path from the root to {@code last}. */
     int[] path(int last) {
         int length = 0;
         for (int node = last; node != ROOT; node = parents[node]) {

@@ -6,30 +6,30 @@ import dev.ariadne.checker.model.Model;
 import java.util.BitSet;
 
 /**
- * The definition of a core, read aloud: tries all orders of all selections. Shares nothing with the search, and costs more than
- * exponential time.
+ * Verifies a core directly against its definition, by trying every order of every selection of operations. It shares no
+ * code with the search, and takes more than exponential time.
  */
-final class BruteCore {
+final class BruteForceCore {
     private static final int OPERATIONS_MAX = 8;
 
-    private BruteCore() {}
+    private BruteForceCore() {}
 
-    /** Whether there are few enough operations for this. */
+    /** Returns whether there are few enough operations for brute force. */
     static boolean isSmall(Prefix prefix) {
         return prefix.size() <= OPERATIONS_MAX;
     }
 
-    /** Fails if {@code core} is none, or, should it be {@code minimal}, if a part of it is. */
+    /** Verifies that {@code core} is a core and, if {@code minimal} is true, that no proper subset is. */
     static <S> void check(Model<S> model, Prefix prefix, BitSet core, boolean minimal) {
         Verify.verify(!existsOrder(model, prefix, core), "the core %s has an order", core);
         core.stream().filter(number -> minimal).forEach(number -> {
             BitSet relaxed = (BitSet) core.clone();
             relaxed.clear(number);
-            Verify.verify(existsOrder(model, prefix, relaxed), "the core %s does without %s", core, number);
+            Verify.verify(existsOrder(model, prefix, relaxed), "the core %s does not need %s", core, number);
         });
     }
 
-    /** Whether there is an order of the {@code needed} operations and any selection of the others. */
+    /** Returns whether the {@code needed} operations and some selection of the others have a valid order. */
     static <S> boolean existsOrder(Model<S> model, Prefix prefix, BitSet needed) {
         return existsOrder(model, prefix, needed, model.initial(), new BitSet(), -1);
     }

@@ -8,34 +8,40 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of one object as numbers, counting in order of invocation, and the values that give them places in {@link Chains}. */
-final class Placed {
+/**
+ * One object's operations, numbered in order of invocation, with the values that assign them to places in
+ * {@link Chains}.
+ */
+final class PlacedOperations {
     static final int NOWHERE = -1;
-    static final int NOBODY = -1;
+    static final int NONE = -1;
 
     private final int[] invoked;
 
-    /** By operation: the event, {@code Integer.MAX_VALUE} unless its answer is known. */
+    /** The completion event of each operation, or {@code Integer.MAX_VALUE} if it has no response. */
     private final int[] completed;
 
-    /** By operation: the value it wrote or saw, or {@code NOWHERE}: it did not happen, or may happen anywhere. */
+    /**
+     * The value that each operation wrote or read. {@code NOWHERE} means that it had no effect or is possible in any
+     * state.
+     */
     private final int[] value;
 
-    /** By value: the operation that wrote it, or {@code NOBODY}. */
+    /** The writer of each value, or {@code NONE}. */
     private int[] writer;
 
     private int size;
     private int failed;
 
-    Placed(int operations) {
+    PlacedOperations(int operations) {
         invoked = new int[operations];
         completed = new int[operations];
         value = new int[operations];
         writer = new int[operations + 1];
-        Arrays.fill(writer, NOBODY);
+        Arrays.fill(writer, NONE);
     }
 
-    /** Adds the next operation. False if it failed, so that nothing more is to be said of it. */
+    /** Adds the next operation. Returns false if it failed and can be ignored. */
     boolean add(Operation operation) {
         boolean happened = operation.outcome() != Outcome.FAIL;
         invoked[size] = operation.invoked().event();
@@ -48,34 +54,34 @@ final class Placed {
         return happened;
     }
 
-    /** The operation added last saw that value, if anyone knows what it saw. */
+    /** Records that the last added operation read a value, provided that it succeeded. */
     void saw(int seen) {
         if (completes(size - 1)) {
             saw(size - 1, seen);
         }
     }
 
-    /** A completed operation saw that value. */
+    /** Records that a successful operation read a value. */
     void saw(int number, int seen) {
         value[number] = seen;
     }
 
-    /** The operation added last wrote that value. False if another one did. */
+    /** Records that the last added operation wrote a value. Returns false if the value already has a writer. */
     boolean wrote(int written) {
-        if (writer(written) != NOBODY) {
+        if (writer(written) != NONE) {
             return false;
         }
         if (written >= writer.length) {
             int known = writer.length;
             writer = Arrays.copyOf(writer, 2 * written);
-            Arrays.fill(writer, known, writer.length, NOBODY);
+            Arrays.fill(writer, known, writer.length, NONE);
         }
         writer[written] = size - 1;
         value[size - 1] = written;
         return true;
     }
 
-    /** How many took part. */
+    /** Returns the number of operations that did not fail. */
     int count() {
         return size - failed;
     }
@@ -85,35 +91,39 @@ final class Placed {
     }
 
     int writer(int of) {
-        return of < writer.length ? writer[of] : NOBODY;
+        return of < writer.length ? writer[of] : NONE;
     }
 
     boolean completes(int number) {
         return completed[number] != Integer.MAX_VALUE;
     }
 
-    /** The order of events; null if no history recorded as it happened has such events. */
+    /** Returns the order of events, or null if a hand-made history has duplicate events. */
     @Nullable
     Completions completions() {
         return Completions.of(invoked, completed);
     }
 
-    /** There is an order; {@code row} tells where in it each value comes, if negative that nothing needs it. */
+    /**
+     * Returns a linearizable verdict. {@code row} gives each value's position in the order, or a negative number if it
+     * is not needed.
+     */
     ObjectVerdict linearizable(List<Operation> operations, Limits limits, Supplier<int[]> row) {
         List<Operation> order = limits.order() ? order(operations, row.get()) : List.of();
         return ObjectVerdict.linearizable(count(), count(), order);
     }
 
-    /** There is no order, as the completion of {@code number} shows. */
+    /** Returns a verdict in which the completion of operation {@code number} is the first violation. */
     ObjectVerdict notLinearizable(int number) {
         return ObjectVerdict.notLinearizable(count(), count(), completed[number]);
     }
 
     /**
-     * Those that took effect, in the order of that row of values.
+     * Returns the operations that took effect, in the given order of values.
      *
-     * <p>What may happen anywhere comes right before the first that was invoked after it: so all before it were invoked earlier, and
-     * none after it completed before it was invoked, or the order would not allow that first one.
+     * <p>An operation that is possible in any state goes just before the first operation that was invoked after it.
+     * This respects real time: everything before it was invoked earlier, and nothing after it completed before its
+     * invocation, or that first operation would be misplaced too.
      */
     private List<Operation> order(List<Operation> operations, int[] row) {
         List<Operation> order = new ArrayList<>();
@@ -137,7 +147,7 @@ final class Placed {
         }
     }
 
-    /** The numbers of those that have a place that something needs, in the low halves of keys that sort as the row does. */
+    /** Returns the operations on needed values as sorted keys, each with the operation's number in its low half. */
     private long[] inRow(int[] row) {
         long[] keys = new long[size];
         int count = 0;

@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads histories as Jepsen and Elle write them, in EDN or JSON, straight into numbers. It knows what nearly all of them look like,
- * and gives up on everything else, which {@link TransactionReader} then reads in its slower way, or refuses with the reason.
+ * A fast reader for Jepsen's and Elle's histories in EDN or JSON, which parses directly into numbers. It handles only
+ * the common form. {@link TransactionReader} falls back to the general reader for anything else, including errors.
  */
-final class PlainText {
-    /** What is not of the usual form. */
+final class FastReader {
+    /** Signals input that this reader does not handle. */
     static final class UnusualException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -34,10 +34,10 @@ final class PlainText {
     private final TransactionRecorder recorder;
     private final boolean json;
 
-    /** Names and values that are no numbers, by their text. */
+    /** Caches non-numeric names and values by their text. */
     private final Map<String, @Nullable Object> values;
 
-    /** By process: its open transaction, or -1, and the steps that it was asked for. */
+    /** The open transaction of each process, or -1. {@link #asked} has the steps of its invocation. */
     private int[] open = new int[0];
 
     private byte[][] asked = new byte[0][];
@@ -45,21 +45,21 @@ final class PlainText {
     private long lastIndex = -1;
     private long latest;
 
-    private PlainText(TextBuffer in, TransactionRecorder recorder, boolean json, Map<String, @Nullable Object> values) {
+    private FastReader(
+            TextBuffer in, TransactionRecorder recorder, boolean json, Map<String, @Nullable Object> values) {
         this.in = in;
         this.recorder = recorder;
         this.json = json;
         this.values = values;
     }
 
-    /** The transactions in a text. */
     static TransactionHistory read(InputStream text, ObjectKind kind) throws IOException, UnusualException {
         TextBuffer in = new TextBuffer(text);
         boolean json = looksLikeJson(in);
-        return new PlainText(in, new TransactionRecorder(kind), json, new HashMap<>()).events();
+        return new FastReader(in, new TransactionRecorder(kind), json, new HashMap<>()).events();
     }
 
-    /** JSON has a string behind its first brace. */
+    /** In JSON, the first brace is followed by a string. */
     private static boolean looksLikeJson(TextBuffer in) throws IOException {
         int offset = 0;
         int c = in.ahead(offset);
@@ -93,7 +93,7 @@ final class PlainText {
         return recorder.history();
     }
 
-    /** An event, behind its brace. */
+    /** Parses an event after its opening brace. */
     private void event() throws IOException, UnusualException {
         int process = NOT_OPEN;
         boolean skipped = false;
@@ -189,14 +189,14 @@ final class PlainText {
         throw new UnusualException();
     }
 
-    /** Ends a transaction; its steps come next, unless they are given. */
+    /** Completes a transaction. If {@code steps} is null, they are parsed from the input. */
     private void complete(int process, Outcome outcome, byte @Nullable [] steps) throws IOException, UnusualException {
         if (open[process] == NOT_OPEN) {
             throw new UnusualException();
         }
         if (steps != null) {
             steps(steps, outcome);
-        } else if (in.peek() == 'n') { // nothing but the end
+        } else if (in.peek() == 'n') { // a nil value, so use the invocation's steps
             skipValue();
             steps(asked[process], outcome);
         } else {
@@ -207,7 +207,7 @@ final class PlainText {
     }
 
     private void steps(byte[] text, Outcome outcome) throws IOException, UnusualException {
-        new PlainText(new TextBuffer(new ByteArrayInputStream(text)), recorder, json, values).steps(outcome);
+        new FastReader(new TextBuffer(new ByteArrayInputStream(text)), recorder, json, values).steps(outcome);
     }
 
     private void steps(Outcome outcome) throws IOException, UnusualException {
@@ -271,7 +271,7 @@ final class PlainText {
         }
     }
 
-    /** The next byte that is no blank; commas are blanks, and in JSON colons too. */
+    /** Returns the next byte that is not whitespace. Commas count as whitespace, and so do colons in JSON. */
     private int next() throws IOException {
         while (true) {
             int c = in.peek();
@@ -297,12 +297,12 @@ final class PlainText {
         return number;
     }
 
-    /** Whether a byte behind an atom ends it. */
+    /** Returns whether a byte terminates an atom. */
     private boolean ends(int c) {
         return c <= ' ' || ",[](){}".indexOf(c) >= 0 || (json && c == ':');
     }
 
-    /** A name of the format, with its letters as the bytes of one number; 0 for what is none. */
+    /** Parses a keyword or string and packs its letters into a long. Returns 0 if it is too long. */
     private long name() throws IOException, UnusualException {
         int first = in.peek();
         if (first != ':' && first != '"') {
@@ -348,12 +348,12 @@ final class PlainText {
     private static final long WRITE = letters("write");
     private static final long APPEND = letters("append");
 
-    /** Any value. */
+    /** Parses any value. */
     private @Nullable Object value() throws IOException, UnusualException {
         String text = new String(text(), StandardCharsets.UTF_8);
         if (!values.containsKey(text)) {
             try {
-                // what is a value in JSON is one in EDN, but for colons in maps
+                // A JSON value is valid EDN, except for the colons in objects.
                 values.put(text, json && text.indexOf('{') >= 0 ? unusual() : EdnParser.parseOne("value", text));
             } catch (EdnException e) {
                 throw new UnusualException();

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that hold an operation's call and return, as porcupine's {@code Operation} does, as the two events that they stand for.
- * Members go by the names that recorders give them; what is asked and answered may be an object of its own.
+ * Converts records that hold both a call and its return, such as porcupine's {@code Operation}, into pairs of events.
+ * Common names for each member are recognised, and the input and output may be nested objects.
  *
- * <p>An operation without a return, or whose status tells neither success nor failure, is of unknown outcome. A client whose
- * operations overlap counts as several.
+ * <p>An operation is indeterminate if it has no return, or if its status is neither success nor failure. A client whose
+ * operations overlap counts as several clients.
  */
-final class WholeOperations {
+final class OperationRecords {
     private static final List<String> PROCESS =
             List.of("process", "client", "clientid", "worker", "workerid", "thread");
     private static final List<String> FUNCTION =
@@ -31,7 +31,7 @@ final class WholeOperations {
     private static final List<String> CALL = List.of("call", "start", "begin", "invoke", "invoked", "invocation");
     private static final List<String> RETURN = List.of("return", "end", "finish", "complete", "completed", "stop");
 
-    /** What such names may have behind them. */
+    /** Suffixes that the names of time members may have. */
     private static final Pattern UNIT = Pattern.compile("(time|timestamp|ts|at|nanos|micros|millis|ns|us|ms)$");
 
     private static final List<String> ASKS = List.of("read", "get", "dequeue");
@@ -40,19 +40,19 @@ final class WholeOperations {
 
     private final EventSource source;
 
-    /** By client and which of its operations at a time: when the last one returned. */
+    /** The last return time in each lane of each client. A client has one lane per concurrent operation. */
     private final Map<Object, List<Long>> lanes = new LinkedHashMap<>();
 
-    private WholeOperations(EventSource source) {
+    private OperationRecords(EventSource source) {
         this.source = source;
     }
 
-    /** Whether {@code event}, which keeps its {@link RawEvent#others}, is such a record. */
+    /** Returns whether an event is such a record. The event must have collected its {@link RawEvent#others}. */
     static boolean isOne(RawEvent event) {
         return !"invoke".equals(RawEvent.name(event.type)) && time(event.others, CALL) != null;
     }
 
-    /** The events of all that {@code source} gives, {@code first} being the record that it gave last. */
+    /** Converts all records of {@code source}, from which {@code first} has already been read. */
     static EventSource of(EventSource source, RawEvent first) {
         List<RawEvent> records = new ArrayList<>();
         RawEvent record = first;
@@ -61,14 +61,14 @@ final class WholeOperations {
             record = new RawEvent();
             record.keepOthers();
         } while (source.read(record));
-        return new WholeOperations(source).events(records);
+        return new OperationRecords(source).events(records);
     }
 
     private EventSource events(List<RawEvent> records) {
         List<RawEvent> calls = new ArrayList<>();
         for (RawEvent record : records) {
             if (time(record.others, CALL) == null) {
-                throw source.error(record.position, "an operation without the time of its call");
+                throw source.error(record.position, "the operation has no call time");
             }
             calls.add(record);
         }
@@ -95,7 +95,8 @@ final class WholeOperations {
         String function = function(record, members);
         long begin = call(record);
         Long told = time(record.others, RETURN);
-        Long end = told != null && told <= 0 && begin > 0 ? null : told; // zero is how some languages say nothing
+        Long end =
+                told != null && told <= 0 && begin > 0 ? null : told; // some languages write zero for a missing value
         if (end != null && end < begin) {
             throw source.error(
                     record.position, "an operation that returns at " + end + ", before its call at " + begin);
@@ -136,7 +137,7 @@ final class WholeOperations {
         }
         throw source.error(
                 record.position,
-                "an operation wants a function by name, such as \"op\":\"put\", not "
+                "an operation needs a function name, such as \"op\":\"put\", not "
                         + EdnWriter.excerpt(find(members, FUNCTION)));
     }
 
@@ -170,7 +171,7 @@ final class WholeOperations {
         return "ok";
     }
 
-    /** The client, or, while it is busy, another of its name. */
+    /** Returns the client, or a numbered variant of its name if the client is busy. */
     private Object lane(@Nullable Object client, long begin, long end) {
         Object base = client == null ? "client" : client;
         List<Long> ends = lanes.computeIfAbsent(base, unused -> new ArrayList<>());
@@ -187,9 +188,7 @@ final class WholeOperations {
         return lane == 0 ? base : name + "/" + (lane + 1);
     }
 
-    // ---- members
-
-    /** The name of a member without what recorders differ in. */
+    /** Normalizes a member's name by removing its namespace, separators and capitals. */
     static String normal(@Nullable Object field) {
         String name = String.valueOf(RawEvent.name(field));
         return name.replaceAll("^.*/|[_-]", "").toLowerCase(Locale.ROOT);

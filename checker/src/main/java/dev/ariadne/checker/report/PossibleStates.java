@@ -9,38 +9,38 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What state an object can have been in over time, up to where no state is left.
+ * The possible states of an object after each completion, up to the point where none remains.
  *
- * @param columns the last completions before the failing one and, at the end, that one; oldest first
- * @param earlier how many completions before those are not shown
- * @param reasons why the model refuses the failing operation in each state possible just before it completes, each reason once
- * @param complete false if the budget was spent before the end, and nothing is known from there on
+ * @param columns the last completions, oldest first, ending with the failing one
+ * @param earlier the number of earlier completions that are omitted
+ * @param reasons the distinct reasons why the model rejects the failing operation in the states possible just before it
+ *     completes
+ * @param complete false if the budget ran out before the failing completion
  */
-record Horizon(List<Column> columns, int earlier, List<String> reasons, boolean complete) {
-    /** How many states of a column are told. */
+record PossibleStates(List<Column> columns, int earlier, List<String> reasons, boolean complete) {
+    /** The maximum number of states shown per column. */
     static final int STATES_MAX = 24;
 
     private static final int COLUMNS_MAX = 60;
 
-    /** What following the states may cost: some steps, and some more for each operation. */
+    /** The step budget is a base amount plus an amount per operation. */
     private static final long STEPS_MIN = 1_000_000;
 
     private static final int STEPS_EACH = 100;
 
     /**
-     * What is possible once an operation has completed.
+     * The possible states after one completion.
      *
-     * @param states all states that the object can then be in, some open operations having taken effect or not; at most
-     *     {@link #STATES_MAX} and one
+     * @param states the states reachable with any of the open operations applied; at most {@link #STATES_MAX} + 1
      */
     record Column(Operation operation, List<String> states) {}
 
-    Horizon {
+    PossibleStates {
         columns = List.copyOf(columns);
         reasons = List.copyOf(reasons);
     }
 
-    static <S> Horizon of(Model<S> model, Prefix prefix) {
+    static <S> PossibleStates of(Model<S> model, Prefix prefix) {
         long stepBudget = STEPS_MIN + (long) STEPS_EACH * prefix.size();
         Frontier<S> frontier = new Frontier<>(model, stepBudget);
         BitSet needed = prefix.completed();
@@ -61,7 +61,7 @@ record Horizon(List<Column> columns, int earlier, List<String> reasons, boolean 
             if (number == prefix.last()) {
                 for (S state : frontier.states(STATES_MAX + 1)) {
                     if (model.step(state, operation) == null) {
-                        reasons.add(Words.reason(model.explain(state, operation)));
+                        reasons.add(Labels.reason(model.explain(state, operation)));
                     }
                 }
             }
@@ -70,12 +70,12 @@ record Horizon(List<Column> columns, int earlier, List<String> reasons, boolean 
                 columns.add(new Column(operation, describe(model, frontier.states(STATES_MAX + 1))));
             }
         }
-        return new Horizon(columns, earlier, new ArrayList<>(reasons), !frontier.gaveUp());
+        return new PossibleStates(columns, earlier, new ArrayList<>(reasons), !frontier.gaveUp());
     }
 
     private static <S> List<String> describe(Model<S> model, List<S> states) {
         return states.stream()
-                .map(state -> Words.shorten(Words.clean(model.describe(state))))
+                .map(state -> Labels.shorten(Labels.clean(model.describe(state))))
                 .sorted()
                 .toList();
     }

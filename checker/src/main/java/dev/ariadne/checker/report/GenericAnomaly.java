@@ -9,27 +9,31 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 
-/** Tells kinds of anomaly apart without knowing the model: by which operations contradict each other, and what if others had happened. */
-final class AnyAnomaly<S> {
+/**
+ * Classifies an anomaly for any model, from the shape of the core and by testing which changes to the history would
+ * explain it.
+ */
+final class GenericAnomaly<S> {
     private static final long STEP_BUDGET = 200_000;
     private static final int NAMED_MAX = 5;
-    private static final String EARLIER = " If that was there before the recording began, --initial says so.";
+    private static final String EARLIER =
+            " If the object was not empty when recording began, specify its initial state (--initial).";
 
     private final Model<S> model;
 
-    /** All of the object, failed ones, too. */
+    /** All operations on the object, including failed ones. */
     private final List<Operation> all;
 
     private final Core core;
     private final Operation failing;
-    private final Horizon horizon;
+    private final PossibleStates possibleStates;
 
-    AnyAnomaly(Model<S> model, List<Operation> all, Core core, Horizon horizon) {
+    GenericAnomaly(Model<S> model, List<Operation> all, Core core, PossibleStates possibleStates) {
         this.model = model;
         this.all = all;
         this.core = core;
         this.failing = core.failing();
-        this.horizon = horizon;
+        this.possibleStates = possibleStates;
     }
 
     Anomaly anomaly() {
@@ -42,54 +46,54 @@ final class AnyAnomaly<S> {
             Kind kind = model.readOnly(failing) ? Kind.STALE_READ : Kind.CONTRADICTION;
             return new Anomaly(
                     kind,
-                    Words.subject(failing) + " is possible only without " + Words.subject(first)
-                            + ", which had ended at event " + first.deadline() + ", before it began at event "
+                    Labels.subject(failing) + " is possible only without " + Labels.subject(first)
+                            + ", which completed at event " + first.deadline() + ", before its invocation at event "
                             + failing.invoked().event() + why() + ".");
         }
         if (!core.minimal()) {
             return new Anomaly(
                     Kind.CONTRADICTION,
-                    Words.subject(failing) + " is possible in no state that all before it can have led to" + why()
-                            + ".");
+                    Labels.subject(failing) + " is impossible in every state that the earlier operations can produce"
+                            + why() + ".");
         }
         return new Anomaly(Kind.CONTRADICTION, names() + " contradict each other" + why() + ".");
     }
 
-    /** The core, by name if it is small. */
+    /** Lists the core's operations, or counts them if there are many. */
     private String names() {
         List<Operation> operations = core.operations();
         if (operations.size() > NAMED_MAX) {
-            return Words.subject(failing) + " and " + (operations.size() - 1) + " other operations";
+            return Labels.subject(failing) + " and " + (operations.size() - 1) + " other operations";
         }
-        List<String> names = operations.stream().map(Words::subject).toList();
+        List<String> names = operations.stream().map(Labels::subject).toList();
         return String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.get(names.size() - 1);
     }
 
-    /** The model's reasons, if they are few. */
+    /** Returns the model's reasons, unless there are more than two. */
     private String why() {
-        return horizon.reasons().isEmpty() || horizon.reasons().size() > 2
+        return possibleStates.reasons().isEmpty() || possibleStates.reasons().size() > 2
                 ? ""
-                : ": " + String.join("; or ", horizon.reasons());
+                : ": " + String.join("; or ", possibleStates.reasons());
     }
 
-    /** The failing operation contradicts itself: no selection of the others leads to it. */
+    /** Classifies a core that consists only of the failing operation, which no selection of the others explains. */
     private Anomaly alone() {
-        String subject = Words.subject(failing);
-        if (isExplainedBy(all.stream().map(AnyAnomaly::offered).toList())) {
+        String subject = Labels.subject(failing);
+        if (isExplainedBy(all.stream().map(GenericAnomaly::offered).toList())) {
             return new Anomaly(
                     Kind.FAILED_OPERATION_TOOK_EFFECT,
-                    subject + " is possible only if an operation took effect that had failed.");
+                    subject + " is possible only if a failed operation took effect.");
         }
         if (isExplainedBy(all.stream().map(this::hastened).toList())) {
             return new Anomaly(
                     Kind.READ_FROM_THE_FUTURE,
-                    subject + " ended at event " + failing.deadline()
-                            + " and is possible only if an operation took effect that began after it.");
+                    subject + " completed at event " + failing.deadline()
+                            + " and is possible only if an operation that was invoked later had already taken effect.");
         }
-        String spelling = Spelling.hint(failing, all);
+        String spelling = TypeMismatch.hint(failing, all);
         return new Anomaly(
                 Kind.IMPOSSIBLE_ANSWER,
-                subject + " is not possible, whatever else happened" + why() + "."
+                subject + " is impossible, regardless of the other operations" + why() + "."
                         + (spelling.isEmpty() && sawSomething() ? EARLIER : spelling));
     }
 
@@ -98,20 +102,20 @@ final class AnyAnomaly<S> {
         return output != null && !(output instanceof Collection<?> seen && seen.isEmpty());
     }
 
-    /** Whether the failing operation is possible with some of these. */
+    /** Returns whether some selection of these operations makes the failing operation possible. */
     private boolean isExplainedBy(List<Operation> operations) {
         Prefix prefix = new Prefix(operations, failing.deadline());
         BitSet needed = new BitSet();
         needed.set(prefix.last());
-        return new Relaxed<>(model, prefix).order(needed, STEP_BUDGET) == Relaxed.Order.EXISTS;
+        return new RelaxedHistory<>(model, prefix).order(needed, STEP_BUDGET) == RelaxedHistory.Order.EXISTS;
     }
 
-    /** A failed operation as one of unknown outcome. */
+    /** Makes a failed operation indeterminate. */
     private static Operation offered(Operation each) {
         return each.outcome() == Outcome.FAIL ? unknown(each, each.invoked()) : each;
     }
 
-    /** One that began after the failing one had ended, as if it had begun with it. */
+    /** Moves an operation that began after the failing operation completed, so that both begin together. */
     private Operation hastened(Operation each) {
         boolean late = each.outcome() != Outcome.FAIL && each.invoked().event() > failing.deadline();
         return late ? unknown(each, failing.invoked()) : each;

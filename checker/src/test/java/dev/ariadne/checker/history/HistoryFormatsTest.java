@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The forms in which people save histories and write them down. */
-class FormsOfHistoriesTest {
+/** Tests the encodings and formats in which users save histories. */
+class HistoryFormatsTest {
     private static final String EVENTS = """
         {:process 0, :type :invoke, :f :write, :value "é"}
         {:process 0, :type :ok, :f :write, :value "é"}
@@ -29,7 +29,7 @@ class FormsOfHistoriesTest {
     private static final History HISTORY = JepsenReader.parse("in", EVENTS, false);
 
     @Test
-    void encodings_are_found_out() throws IOException {
+    void encodings_are_detected() throws IOException {
         String marked = '\ufeff' + EVENTS.replace("\n", "\r\n");
         for (byte[] bytes : List.of(
                 marked.getBytes(UTF_8),
@@ -43,13 +43,13 @@ class FormsOfHistoriesTest {
     }
 
     @Test
-    void what_is_no_text_is_refused_with_the_way_out() {
+    void binary_files_are_rejected_with_a_remedy() {
         assertThatThrownBy(() -> read("JEPSEN\0\0".getBytes(UTF_8))).hasMessageContaining("give history.edn");
         assertThatThrownBy(() -> read("PK\3\4....".getBytes(UTF_8))).hasMessageContaining("with zip; unpack it");
     }
 
     @Test
-    void jepsen_prints_lines_for_people() {
+    void reads_jepsen_text_format() {
         String lines = """
             0\t:invoke\t:write\t"é"
             0\t:ok\t:write\t"é"\t{:type :slow
@@ -61,7 +61,7 @@ class FormsOfHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jepsen.util: ", "jepsen.util - "})
-    void and_logs_them_among_others(String logger) {
+    void reads_events_from_a_jepsen_log(String logger) {
         String log = """
             2026-01-02 03:04:05,678{GMT}\tINFO\t[main] jepsen.core: Test "version", 1 :invoke
             2026-01-02 03:04:05,678{GMT}\tINFO\t[worker 0] @0\t:invoke\t:write\t"é"
@@ -77,8 +77,8 @@ class FormsOfHistoriesTest {
     }
 
     @Test
-    void a_directory_of_the_store_is_its_history(@TempDir Path store) throws IOException {
-        assertThatThrownBy(() -> JepsenReader.read(store, false)).hasMessageContaining("without history.edn");
+    void finds_the_history_in_a_store_directory(@TempDir Path store) throws IOException {
+        assertThatThrownBy(() -> JepsenReader.read(store, false)).hasMessageContaining("has no history.edn");
         Files.createDirectory(store.resolve("latest"));
         Files.writeString(store.resolve("latest/history.edn"), EVENTS);
         assertThat(JepsenReader.read(store, false)).isEqualTo(HISTORY);
@@ -102,7 +102,7 @@ class FormsOfHistoriesTest {
     }
 
     @Test
-    void what_a_clock_does_not_tell_apart_overlaps() throws IOException {
+    void operations_with_equal_timestamps_overlap() throws IOException {
         String shuffled = """
             {"process":0,"type":"ok","f":"write","value":1,"time":5}
             {"process":1,"type":"ok","f":"read","value":1,"time":6}
@@ -127,7 +127,7 @@ class FormsOfHistoriesTest {
     }
 
     @Test
-    void pairs_of_key_and_value_are_recognised_by_keys_that_stand_alone() {
+    void keys_are_inferred_from_reads_of_key_and_nil() {
         String pairs =
                 "{:process 0 :type :invoke :f :write :value [0 1]} {:process 0 :type :ok :f :write :value [0 1]}";
         String read = "{:process 0 :type :invoke :f :read :value %s} {:process 0 :type :ok :f :read :value [0 1]}";

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Small histories, each of which a checker with one particular fault gets wrong. */
-class WhatACheckerMustSeeTest {
+/** Small histories, each of which exposes one particular mistake that a checker could make. */
+class CheckerPitfallsTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
 
     static List<Named<Engine>> engines() {
@@ -56,10 +56,13 @@ class WhatACheckerMustSeeTest {
         assertThat(verdict.event()).hasValue(6);
     }
 
-    /** Both may have made the first 1, but only the write can make the second. However long the past, in words of a set. */
+    /**
+     * Either operation may have written the first 1, but only the write can produce the second, at any position in the
+     * mask.
+     */
     @ParameterizedTest
     @MethodSource("engines")
-    void which_of_the_lost_operations_were_used_matters(Engine engine) {
+    void choice_of_indeterminate_operation_matters(Engine engine) {
         String history = """
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 1, :type :invoke, :f :cas,   :value [0 1]}
@@ -104,7 +107,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void what_ended_before_the_other_began_happens_before_it(Engine engine) {
+    void real_time_order_is_respected(Engine engine) {
         String history = """
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok,     :f :write, :value 1}
@@ -114,7 +117,7 @@ class WhatACheckerMustSeeTest {
         assertThat(check(engine, REGISTER, history).event()).hasValue(3);
     }
 
-    /** After both writes either value may be there; "Aa" and "BB" have the same hash. */
+    /** Either value may remain after both writes. "Aa" and "BB" have the same hash. */
     @ParameterizedTest
     @MethodSource("engines")
     void states_of_equal_hash_are_not_the_same_state(Engine engine) {
@@ -148,7 +151,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void an_object_may_have_few_of_the_events(Engine engine) {
+    void object_may_have_a_small_share_of_the_events(Engine engine) {
         StringBuilder history = new StringBuilder();
         for (int round = 0; round < 200; round++) {
             String key = round == 0 || round == 150 ? "rare" : "often";
@@ -164,7 +167,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void keys_are_judged_apart_and_the_earliest_failure_is_told(Engine engine) {
+    void keys_are_checked_separately_and_the_earliest_failure_is_reported(Engine engine) {
         String history = """
                 {:process 0, :type :invoke, :f :put, :value ["a" "1"]}
                 {:process 0, :type :ok,     :f :put, :value ["a" "1"]}
@@ -182,7 +185,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void a_search_cut_short_is_undecided_whatever_it_would_have_found(Engine engine) {
+    void search_that_runs_out_of_steps_is_unknown(Engine engine) {
         String writes = concurrentWrites(6);
         String good = writes + read(5);
         String bad = good + read(99);
@@ -199,7 +202,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void a_value_that_nobody_wrote_is_never_read(Engine engine) {
+    void unwritten_value_cannot_be_read(Engine engine) {
         String history = """
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 1, :type :invoke, :f :read,  :value nil}
@@ -230,18 +233,18 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void an_operation_the_model_does_not_have_is_refused(Engine engine) {
+    void unsupported_operation_is_rejected(Engine engine) {
         String history = "{:process 4, :type :invoke, :f :enqueue, :value 1}";
         assertThatThrownBy(() -> check(engine, REGISTER, history))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("event 0 of process 4: no function :enqueue in this model, which has read, write, cas"
-                        + "; for :enqueue there are fifo-queue and unordered-queue");
+                        + "; :enqueue is supported by fifo-queue and unordered-queue");
     }
 
-    /** Whether or not a search would come to it, and whether or not values are unique. */
+    /** This holds whether or not a search would reach the operation, and whether or not values are unique. */
     @ParameterizedTest
     @MethodSource("enginesAndZones")
-    void so_is_one_that_failed_or_that_nobody_heard_of(Engine engine) {
+    void unsupported_operation_is_rejected_even_if_failed_or_indeterminate(Engine engine) {
         for (String end : List.of(":ok", ":fail", ":info")) {
             for (int second : List.of(1, 2)) {
                 String history = """
@@ -259,7 +262,7 @@ class WhatACheckerMustSeeTest {
 
     @ParameterizedTest
     @MethodSource("enginesAndZones")
-    void so_is_one_that_failed_on_what_is_no_cell(Engine engine) {
+    void unsupported_failed_operation_is_rejected_in_any_model(Engine engine) {
         String history =
                 "{:process 4, :type :invoke, :f :enqueue, :value 1}{:process 4, :type :fail, :f :enqueue, :value 1}";
         assertThatThrownBy(() -> check(engine, Models.named("mutex", null), history))
@@ -273,9 +276,9 @@ class WhatACheckerMustSeeTest {
         return engines;
     }
 
-    /** Not after a long search for an order of the first. */
+    /** The rejection must come before a long search on the first object. */
     @Test
-    void no_object_is_judged_if_an_operation_on_another_is_refused() {
+    void malformed_operation_is_rejected_before_any_object_is_searched() {
         String history = "{:process 0, :type :invoke, :f :put, :value [\"a\" 1]}"
                 + "{:process 1, :type :invoke, :f :enqueue, :value [\"b\" 1]}";
         Engine engine = new Engine() {

@@ -6,27 +6,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Finds a part of a list that is still enough for something, and none of which can be missing: by halves (Junker's QuickXplain,
- * 2004). What is enough stays so with more. Prefers the first.
+ * Finds a minimal sublist that satisfies a monotone condition, by bisection (Junker's QuickXplain, 2004). It prefers
+ * elements near the start of the list.
  */
-final class Halves<T> {
+final class QuickXplain<T> {
     private final Predicate<List<T>> enough;
     private final BooleanSupplier spent;
 
-    /**
-     * Made of a question, and of whether there is nothing left to ask it with: then nothing more is left out.
-     */
-    Halves(Predicate<List<T>> enough, BooleanSupplier spent) {
+    /** Once {@code spent} returns true, no further elements are removed. */
+    QuickXplain(Predicate<List<T>> enough, BooleanSupplier spent) {
         this.enough = enough;
         this.spent = spent;
     }
 
-    /** A part of {@code all}, which is enough. */
+    /** Returns a minimal sufficient sublist of {@code all}, which must itself be sufficient. */
     List<T> few(List<T> all) {
         return explain(List.of(), beginning(all), false);
     }
 
-    /** The first ones, as many as it takes, to the next power of two. */
+    /** Returns the shortest sufficient prefix whose length is a power of two, or the whole list. */
     private List<T> beginning(List<T> all) {
         for (int count = 4; count < all.size(); count *= 2) {
             if (enough.test(all.subList(0, count))) {
@@ -37,9 +35,9 @@ final class Halves<T> {
     }
 
     /**
-     * Those of {@code all} that it takes with {@code given}.
+     * Returns the elements of {@code all} that are needed in addition to {@code given}.
      *
-     * @param grown whether {@code given} has grown since it was last known not to be enough
+     * @param grown whether {@code given} has grown since it was last known to be insufficient
      */
     private List<T> explain(List<T> given, List<T> all, boolean grown) {
         if (grown && enough.test(given)) {

@@ -3,15 +3,15 @@ package dev.ariadne.checker.history;
 import java.util.List;
 import java.util.Locale;
 
-/** The times of events in the order in which they stand in a file: whether they go back, which an order of events would not. */
-final class Clock {
+/** Detects timestamps that go backwards in a file, which suggests that the events are out of order. */
+final class TimestampCheck {
     private long latest = Long.MIN_VALUE;
     private int backwards;
 
-    /** The most by which a time lay before an earlier one. */
+    /** The largest backward step. */
     private long most;
 
-    /** The time of {@code event}, or {@link Moment#NO_TIME}. */
+    /** Returns the event's time, or {@link Moment#NO_TIME}. */
     long read(RawEvent event) {
         Long time = event.time == null ? null : Times.of(event.time);
         if (time == null) {
@@ -26,9 +26,9 @@ final class Clock {
         return time;
     }
 
-    /** What to do about an event that cannot come next, if times tell that events are out of order. */
+    /** Returns a remedy to append to an error message if the timestamps show that events are out of order. */
     String hint() {
-        return backwards == 0 ? "" : "; times go back before that: --by-time orders events by time";
+        return backwards == 0 ? "" : "; times go back earlier in the file, so try --by-time to sort events by time";
     }
 
     List<String> remarks() {
@@ -37,8 +37,8 @@ final class Clock {
         }
         return List.of(String.format(
                 Locale.ROOT,
-                "warning: times go back at %,d %s, by up to %,d; events were taken in the order of the file,"
-                        + " and --by-time takes them in the order of their times",
+                "warning: times go back at %,d %s, by up to %,d; events were read in file order;"
+                        + " use --by-time to sort them by time",
                 backwards,
                 backwards == 1 ? "event" : "events",
                 most));

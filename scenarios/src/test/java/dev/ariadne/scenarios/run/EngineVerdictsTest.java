@@ -8,7 +8,7 @@ import dev.ariadne.checker.search.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class OpinionsTest {
+class EngineVerdictsTest {
     private static final Verdict GOOD = of(ObjectVerdict.linearizable(9, 9));
     private static final Verdict BAD_AT_4 = of(ObjectVerdict.notLinearizable(9, 9, 4));
     private static final Verdict BAD_AT_5 = of(ObjectVerdict.notLinearizable(9, 9, 5));
@@ -26,28 +26,28 @@ class OpinionsTest {
     }
 
     @Test
-    void not_to_know_is_no_disagreement_unless_it_says_too_much() {
+    void unknown_verdict_disagrees_only_if_its_valid_prefix_is_too_long() {
         assertThat(disagreement(GOOD, WELL_BEFORE_5)).isNull();
         assertThat(disagreement(BAD_AT_4, WELL_BEFORE_4)).isNull();
         assertThat(disagreement(WELL_BEFORE_5, WELL_BEFORE_4)).isNull();
         assertThat(disagreement(BAD_AT_4, WELL_BEFORE_5))
-                .isEqualTo("b says of key \"k\" well before event 5, a says not linearizable at event 4");
+                .isEqualTo("b says of key \"k\" no violation before event 5, a says not linearizable at event 4");
     }
 
     @Test
-    void who_knows_is_believed() {
-        Opinions opinions = new Opinions();
-        opinions.add("a", WELL_BEFORE_4);
-        assertThat(opinions.verdict().answer()).isEqualTo(Answer.UNKNOWN);
-        opinions.add("b", BAD_AT_5);
-        assertThat(opinions.verdict()).isEqualTo(BAD_AT_5);
+    void definite_verdict_is_preferred() {
+        EngineVerdicts verdicts = new EngineVerdicts();
+        verdicts.add("a", WELL_BEFORE_4);
+        assertThat(verdicts.verdict().answer()).isEqualTo(Answer.UNKNOWN);
+        verdicts.add("b", BAD_AT_5);
+        assertThat(verdicts.verdict()).isEqualTo(BAD_AT_5);
     }
 
     private static String disagreement(Verdict a, Verdict b) {
-        Opinions opinions = new Opinions();
-        opinions.add("a", a);
-        opinions.add("b", b);
-        return opinions.disagreement();
+        EngineVerdicts verdicts = new EngineVerdicts();
+        verdicts.add("a", a);
+        verdicts.add("b", b);
+        return verdicts.disagreement();
     }
 
     private static Verdict of(ObjectVerdict verdict) {

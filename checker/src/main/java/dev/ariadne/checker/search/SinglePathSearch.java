@@ -1,19 +1,21 @@
 package dev.ariadne.checker.search;
 
 /**
- * A way through the history with one configuration at a time: what {@link Frontier} does with all of them, depth first. Where a
- * history is linearizable most choices are right, or found to be wrong soon. Where going back over the latest choices does not help
- * for some steps, it goes on from one of them with all configurations at once, past the place where it was stuck. Or it finds that
- * there is no way past it from whatever configuration there can be at some place before.
+ * A depth-first search that follows one configuration at a time, where {@link Frontier} follows all of them. In a
+ * linearizable history, most choices are either right or quickly found to be wrong.
+ *
+ * <p>If backtracking does not help within a few steps, the search takes a detour: from an earlier choice, it follows
+ * all configurations past the event where it was stuck. Alternatively it proves that no configuration that is possible
+ * at some earlier point can pass that event.
  */
-final class Dive {
-    /** How many choices it can go back to; beyond that the older half is forgotten. */
+final class SinglePathSearch {
+    /** The number of choices kept for backtracking. Beyond that, the older half is discarded. */
     private static final int DEPTH = 128;
 
-    /** Over how many choices a detour goes back at first; twice as many each time. */
+    /** The number of choices that the first detour goes back. It doubles with each attempt. */
     private static final int DETOUR = 8;
 
-    /** How many steps a detour takes at first; so many times more each time. */
+    /** The budget of the first detour. It is multiplied by {@link #MORE} with each attempt. */
     private static final long DETOUR_STEPS = 4_000;
 
     private static final int MORE = 4;
@@ -21,53 +23,54 @@ final class Dive {
     private final Frontier frontier;
     private final Problem problem;
 
-    /** Numbers for invocations, complements for completions. */
+    /** The events: an operation's number for an invocation, or its bitwise complement for a completion. */
     private final int[] events;
 
-    /** The place among the events where it begins. */
+    /** The index of the first event. */
     private final int begin;
 
-    /** The place where it wants to come to. */
+    /** The index after the last event. */
     private int end;
 
-    /** How many steps it takes in all. */
+    /** The total step budget. */
     private final long budget;
 
-    /** How many steps it takes at one event, one configuration at a time. */
+    /** The step budget for passing one event depth-first. */
     private final int patience;
 
-    /** The place of the latest completion it came to. */
+    /** The index of the farthest completion reached. */
     private int farthest = -1;
 
-    // ---- the choices it can go back to, by depth; the first stays
+    // ---- the stack of choices, indexed by depth
 
-    /** The place of the completion that made the choice necessary. */
+    /** The index of the completion that forced each choice. */
     private final int[] places = new int[DEPTH];
 
-    /** How many have been tried. */
+    /** The number of alternatives tried for each choice. */
     private final int[] tried = new int[DEPTH];
 
-    /** For {@link Frontier#restore}. */
+    /** The markers for {@link Frontier#restore}. */
     private final int[] moved = new int[DEPTH];
 
-    /** The configuration before. */
+    /** The configuration before each choice. */
     private final Configurations starts = new Configurations(1, false);
 
     private int depth;
 
-    /** Whether it tries all there is: it has not forgotten choices, nor left some out. */
+    /** Whether the search is still exhaustive, which means that no choice was discarded or skipped. */
     private boolean complete = true;
 
-    /** Configurations before a completion from which there is no way on, of those tried since it came farther than ever. */
+    /** Dead-end configurations found since {@link #farthest} last advanced. */
     private final VisitedConfigurations failed = new VisitedConfigurations(2);
 
     /**
-     * A way for {@code frontier}, which has one configuration, through {@code events} from {@code begin} to {@code end}.
+     * Prepares to move {@code frontier}, which has one configuration, through {@code events} from {@code begin} to
+     * {@code end}.
      *
-     * @param budget how many steps it takes in all
-     * @param patience how many steps it takes at one event, one configuration at a time
+     * @param budget the total step budget
+     * @param patience the step budget for passing one event depth-first
      */
-    Dive(Frontier frontier, Problem problem, int[] events, int begin, int end, long budget, int patience) {
+    SinglePathSearch(Frontier frontier, Problem problem, int[] events, int begin, int end, long budget, int patience) {
         this.frontier = frontier;
         this.problem = problem;
         this.events = events;
@@ -78,12 +81,12 @@ final class Dive {
         frontier.startRecording();
     }
 
-    /** The place of the latest completion that it came to, which may be beyond it. There is a way up to there. */
+    /** Returns the index of the farthest completion reached. All events before it have a valid order. */
     int farthest() {
         return farthest;
     }
 
-    /** Looks for a way: {@code STUCK} if there is none past {@link #farthest}, {@code SPENT} if it gave up. */
+    /** Runs the search. Returns {@code STUCK} if no order passes {@link #farthest}, and {@code SPENT} if it gave up. */
     Frontier.Move run() {
         return run(begin);
     }
@@ -116,7 +119,7 @@ final class Dive {
         return Frontier.Move.DONE;
     }
 
-    /** After it was {@code STUCK} looks for a way again, now to {@code newEnd}, and with that horizon. */
+    /** Searches again after {@code STUCK}, with a new horizon and end. */
     Frontier.Move runTo(int horizon, int newEnd) {
         end = newEnd;
         goBack(0);
@@ -144,7 +147,7 @@ final class Dive {
         }
     }
 
-    /** Makes the next choice at the latest place that has one. {@code STUCK} if none has. */
+    /** Takes the next alternative of the latest choice that has one left. Returns {@code STUCK} if none has. */
     private Frontier.Move choose() {
         while (true) {
             int place = places[depth - 1];
@@ -169,7 +172,7 @@ final class Dive {
         return tried[last] == 0 && failed.contains(place, starts.states[last], starts.masks, starts.offset(last));
     }
 
-    /** Goes back to before the choice at that depth, which is the latest from then on. */
+    /** Backtracks to just before the choice at a depth, which becomes the latest choice. */
     private void goBack(int toDepth) {
         starts.keepFirst(toDepth + 1);
         depth = toDepth + 1;
@@ -189,9 +192,12 @@ final class Dive {
         complete = false;
     }
 
-    // ---- around
+    // ---- detours
 
-    /** Gets past the farthest completion. {@code STUCK} if there is no way, {@code SPENT} if it did not find one. */
+    /**
+     * Tries to pass the farthest completion. Returns {@code STUCK} if that is impossible, and {@code SPENT} if it gave
+     * up.
+     */
     private Frontier.Move detour() {
         complete = false;
         int latest = depth;
@@ -212,7 +218,10 @@ final class Dive {
         return Frontier.Move.SPENT;
     }
 
-    /** Goes with all configurations from the latest choice past the farthest completion, and takes one. Returns whether it can. */
+    /**
+     * Follows all configurations from the latest choice past the farthest completion, and keeps one. Returns whether
+     * that succeeded.
+     */
     private boolean passes(long stepsMax) {
         allow(stepsMax);
         if (frontier.play(events, places[depth - 1], farthest + 1) != Frontier.Move.DONE) {
@@ -222,7 +231,7 @@ final class Dive {
         return true;
     }
 
-    /** Whether there is no way past the farthest completion from whatever configuration there can be before the latest choice. */
+    /** Returns whether no configuration that is possible before the latest choice can pass the farthest completion. */
     private boolean isBlocked(long stepsMax) {
         if (!problem.seesAhead || !(problem instanceof CellProblem cells)) {
             return false;

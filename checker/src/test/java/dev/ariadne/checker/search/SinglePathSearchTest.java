@@ -22,24 +22,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class DiveTest {
+class SinglePathSearchTest {
     private static final Model<?> REGISTER = Models.named("register", 0L);
     private static final long PLENTY = 1_000_000;
 
     private final Recorder recorder = new Recorder();
     private int clients;
 
-    /** That of {@link #succeeds}. */
+    /** The patience that {@link #succeeds} uses. */
     private int patience = 1_000;
 
-    /** What {@link #succeeds} found, and what it took. */
+    /** The result of the last call to {@link #succeeds}. */
     private Frontier.Move move;
 
     private long steps;
 
-    /** With masks of several words, choices to undo, and more of them than it remembers. */
+    /** Covers masks of several words, backtracking, and more choices than the stack holds. */
     @Property(tries = 600, seed = "20171")
-    void what_it_finds_there_is_and_it_finds_most(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
+    void results_are_correct_and_most_histories_are_decided(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 120);
         Answer truth = new AutoEngine()
                 .check(random.model, random.operations(), Limits.steps(30_000).withOrder())
@@ -59,25 +59,25 @@ class DiveTest {
         });
     }
 
-    /** What nobody hears of again may explain whatever is read later; breadth keeps all that is possible. */
+    /** Indeterminate writes can explain any later read, so a breadth-first search would keep them all. */
     @Test
-    void lost_writes_of_few_values_cost_little() {
+    void indeterminate_writes_of_few_values_are_cheap() {
         List<Operation> operations = losingEachTenthWrite(4_000);
         long budget = operations.size();
         assertThat(succeeds(REGISTER, operations, budget)).isTrue();
-        ObjectVerdict broad = new FrontierEngine(EnumSet.allOf(Reduction.class), FrontierEngine.NO_DIVE)
+        ObjectVerdict broad = new FrontierEngine(EnumSet.allOf(Reduction.class), FrontierEngine.NO_SINGLE_PATH)
                 .check(REGISTER, operations, Limits.steps(PLENTY));
         assertThat(broad.steps()).isGreaterThan(budget);
     }
 
     /**
-     * A write and a swap that leave what is read first; that it was the write only the second read tells.
+     * A write and a swap can both explain the first read. Only the second read shows that it was the write.
      *
-     * @param open how many other writes are open all the time
+     * @param open the number of other writes that stay open throughout
      */
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 0", "true, 70", "false, 70"})
-    void it_tries_every_choice_at_a_completion(boolean writeFirst, int open) {
+    void tries_every_choice_at_a_completion(boolean writeFirst, int open) {
         for (int id = 0; id < open; id++) {
             invoke("write", 2L);
         }
@@ -95,10 +95,10 @@ class DiveTest {
                 .isTrue();
     }
 
-    /** A choice that is wrong at first, soon found out, and some choices later another one, which is found out 29 later. */
+    /** One wrong choice is detected immediately, and a later one only after 29 more choices. */
     @ParameterizedTest
     @MethodSource("someChoices")
-    void it_knows_what_it_has_tried_of_the_latest_choices(int between) {
+    void remembers_the_alternatives_tried_for_recent_choices(int between) {
         misleads(0);
         for (int i = 0; i < between; i++) {
             complete(invoke("write", 0L), null);
@@ -108,9 +108,9 @@ class DiveTest {
                 .isTrue();
     }
 
-    /** Then it does not know whether there is a way. */
+    /** The search must then give up instead of reporting a violation. */
     @Test
-    void it_does_not_take_what_it_has_forgotten_for_impossible() {
+    void discarded_choices_do_not_count_as_refuted() {
         misleads(200);
         patience = 1_000_000;
         assertThat(succeeds(Models.casRegister(0L), recorder.history().operations(), PLENTY))
@@ -122,7 +122,7 @@ class DiveTest {
         return IntStream.range(0, 64);
     }
 
-    /** A read that a swap seems to explain, and did not, as another one tells so many writes later. */
+    /** Adds a read that a swap seems to explain, until another read refutes that after {@code until} writes. */
     private void misleads(int until) {
         int swap = invoke("cas", List.of(0L, 1L));
         int write = invoke("write", 1L);
@@ -137,7 +137,7 @@ class DiveTest {
     }
 
     @Test
-    void with_the_breadth_after_it_it_takes_no_more_than_the_budget() {
+    void single_path_and_frontier_together_stay_within_the_budget() {
         ObjectVerdict verdict = new FrontierEngine().check(REGISTER, losingEachTenthWrite(400), Limits.steps(50));
         assertThat(verdict.answer()).isEqualTo(Answer.UNKNOWN);
         assertThat(verdict.steps()).isEqualTo(50);
@@ -152,15 +152,15 @@ class DiveTest {
     }
 
     @Test
-    void it_gives_up_when_its_steps_are_spent() {
+    void gives_up_when_the_budget_runs_out() {
         List<Operation> operations = losingEachTenthWrite(200);
         assertThat(succeeds(REGISTER, operations, PLENTY)).isTrue();
         assertThat(succeeds(REGISTER, operations, 20)).isFalse();
     }
 
-    /** Of a write and a swap either can be first, fifteen times, and all is in vain. */
+    /** Fifteen times, either a write or a swap can go first, and no combination works. */
     @Test
-    void it_tries_nothing_twice_that_failed() {
+    void never_retries_a_failed_configuration() {
         for (int i = 0; i < 1_000; i++) {
             complete(invoke("read", null), 0L);
         }
@@ -180,9 +180,9 @@ class DiveTest {
         assertThat(steps).isLessThan(300);
     }
 
-    /** Nine values to be read in any order before one that nobody wrote. */
+    /** Nine values can be read in any order, before one that was never written. */
     @Test
-    void where_it_makes_no_progress_it_looks_for_a_way_with_all_configurations_at_once() {
+    void takes_a_detour_with_all_configurations_when_stuck() {
         patience = 200;
         for (long value = 100; value < 600; value++) {
             complete(invoke("write", value), null);
@@ -208,9 +208,9 @@ class DiveTest {
         assertThat(impatient).isLessThan(steps / 2);
     }
 
-    /** It need not look at what was long before to know that there is no way. */
+    /** The search can prove the violation without revisiting the distant past. */
     @Test
-    void it_finds_that_there_is_no_way_near_where_it_is_stuck() {
+    void proves_a_violation_from_nearby_events() {
         List<Operation> operations = losingEachTenthWrite(4_000);
         assertThat(succeeds(REGISTER, operations, PLENTY)).isTrue();
         long before = steps;
@@ -225,12 +225,13 @@ class DiveTest {
         Columns columns = new Columns(operations);
         Problem problem = Problem.of(model, columns, reductions);
         Frontier frontier = new Frontier(problem, reductions, Columns.NEVER, 0, null);
-        move = new Dive(frontier, problem, columns.events, 0, columns.events.length, stepsMax, patience).run();
+        move = new SinglePathSearch(frontier, problem, columns.events, 0, columns.events.length, stepsMax, patience)
+                .run();
         steps = frontier.steps();
         return move == Frontier.Move.DONE;
     }
 
-    /** Five clients of a register that write few values and read them. */
+    /** Generates five clients that write and read a few values of a register. */
     private List<Operation> losingEachTenthWrite(int operations) {
         Random random = new Random(1);
         int[] ids = new int[5];

@@ -10,11 +10,11 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The check of cores fails on what is none. */
-class BruteCoreTest {
+/** Tests that the brute-force check rejects invalid cores. */
+class BruteForceCoreTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
 
-    /** Operation 3 reads what 0 wrote; between the two there was 1, and 2 which does not matter. */
+    /** Operation 3 reads the value of operation 0, which operation 1 overwrote. Operation 2 is irrelevant. */
     private final Prefix prefix = new Prefix(
             Scripts.history("0 write 1; 0 ok 1; 1 write 2; 1 ok 2; 2 read; 2 ok 2; 3 read; 3 ok 1")
                     .operations(),
@@ -26,23 +26,23 @@ class BruteCoreTest {
     }
 
     @Test
-    void what_has_an_order_is_no_core() {
+    void set_with_a_valid_order_is_not_a_core() {
         assertThatThrownBy(() -> check(false, 0, 3))
                 .isInstanceOf(VerifyException.class)
                 .hasMessage("the core {0, 3} has an order");
     }
 
     @Test
-    void a_core_of_which_a_part_would_do_is_not_minimal() {
+    void core_with_a_redundant_operation_is_not_minimal() {
         assertThatCode(() -> check(false, 1, 2, 3)).doesNotThrowAnyException();
         assertThatThrownBy(() -> check(true, 1, 2, 3))
                 .isInstanceOf(VerifyException.class)
-                .hasMessageMatching("the core \\{1, 2, 3} does without [12]");
+                .hasMessageMatching("the core \\{1, 2, 3} does not need [12]");
     }
 
     private void check(boolean minimal, int... core) {
         BitSet numbers = new BitSet();
         IntStream.of(core).forEach(numbers::set);
-        BruteCore.check(REGISTER, prefix, numbers, minimal);
+        BruteForceCore.check(REGISTER, prefix, numbers, minimal);
     }
 }

@@ -11,23 +11,23 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small history of a few clients of one object. An operation takes effect at any time while it is open; now and then it does not
- * although it says so, or answers at random, or fails, or nobody hears of it again.
+ * Generates a small history of a few clients of one object. An operation takes effect at any time while it is open.
+ * Sometimes it is acknowledged without taking effect, returns a random response, fails, or is indeterminate.
  */
-abstract class ImprovisedHistory {
+abstract class GeneratedHistory {
     final Random random;
     private final Recorder recorder = new Recorder();
     private final @Nullable Call[] open;
     private final int lies;
     private final int crashes;
 
-    /** How many values were handed out. */
+    /** The number of values generated so far. */
     private int values;
 
-    /** One in so many values is not new; 0 if all are. */
+    /** One in this many values is a repeat, or none if this is 0. */
     final int repeats;
 
-    ImprovisedHistory(Random random, int repeats) {
+    GeneratedHistory(Random random, int repeats) {
         this.repeats = repeats;
         this.random = random;
         this.open = new Call[2 + random.nextInt(3)];
@@ -35,16 +35,16 @@ abstract class ImprovisedHistory {
         this.crashes = List.of(0, 12, 4).get(random.nextInt(3));
     }
 
-    /** Asks for something. */
+    /** Generates a request. */
     abstract Call call();
 
-    /** Does what is asked, at once, and answers. */
+    /** Applies a request and returns its response. */
     abstract @Nullable Object apply(Call call);
 
-    /** An answer made up. */
+    /** Returns a wrong response. */
     abstract @Nullable Object lie(Call call, @Nullable Object truth);
 
-    /** True if that answer can only be recorded as a failure. */
+    /** Returns whether the response can only be recorded as a failure. */
     boolean failed(Call call) {
         return false;
     }
@@ -97,12 +97,12 @@ abstract class ImprovisedHistory {
         recorder.complete(call.id, failed ? Outcome.FAIL : Outcome.OK, failed ? null : call.output, 0);
     }
 
-    /** The number of the next value to be written. */
+    /** Returns the number of the next value to write. */
     int fresh() {
         return chance(repeats) ? recent() : ++values;
     }
 
-    /** The number of a value written lately, or not long after. */
+    /** Returns the number of a recent or upcoming value. */
     int recent() {
         return Math.max(0, values + 1 - random.nextInt(6));
     }
@@ -127,8 +127,8 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A register, with or without compare-and-set, whose values are all different. */
-    static final class OfRegister extends ImprovisedHistory {
+    /** A register with unique values, with or without compare-and-set. */
+    static final class OfRegister extends GeneratedHistory {
         private final int functions;
         private Object value = 0L;
 
@@ -176,8 +176,8 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A key whose compare-and-sets say whether they swapped. */
-    static final class OfKey extends ImprovisedHistory {
+    /** A key whose compare-and-sets return whether they swapped. */
+    static final class OfKey extends GeneratedHistory {
         private @Nullable Object value;
 
         OfKey(Random random, int repeats) {
@@ -227,8 +227,8 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A text that grows, of pieces that are all different. */
-    static final class OfText extends ImprovisedHistory {
+    /** An append-only string of unique pieces. */
+    static final class OfText extends GeneratedHistory {
         private final int puts;
         private final List<String> before = new ArrayList<>();
         private String text;
@@ -248,7 +248,7 @@ abstract class ImprovisedHistory {
             return new Call(function < 5 ? "append" : "put", piece(fresh()));
         }
 
-        /** If values repeat, so do pieces within pieces. */
+        /** If values repeat, some pieces are prefixes of others. */
         private String piece(int number) {
             return String.valueOf((char) ('a' + (repeats > 0 ? number / 2 : number)))
                     .repeat(1 + number % 2);
@@ -281,12 +281,12 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A queue of elements that are all different; who finds nothing in it fails. */
-    static final class OfQueue extends ImprovisedHistory {
+    /** A queue of unique elements, in which a dequeue from an empty queue fails. */
+    static final class OfQueue extends GeneratedHistory {
         private final List<Object> elements = new ArrayList<>();
         private final boolean ordered;
 
-        /** Whether who finds nothing says so, rather than that it failed. */
+        /** Whether a dequeue from an empty queue returns nil instead of failing. */
         private final boolean tellsNothing;
 
         OfQueue(Random random, int repeats, boolean ordered) {
@@ -329,8 +329,8 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A set to which different elements are added; if values repeat, some are removed. */
-    static final class OfSet extends ImprovisedHistory {
+    /** A set with unique additions. If values repeat, it also has removals. */
+    static final class OfSet extends GeneratedHistory {
         private final List<Object> elements = new ArrayList<>();
         private List<Object> before;
 
@@ -381,8 +381,8 @@ abstract class ImprovisedHistory {
         }
     }
 
-    /** A number that grows and shrinks. */
-    static final class OfCounter extends ImprovisedHistory {
+    /** A counter that increases and decreases. */
+    static final class OfCounter extends GeneratedHistory {
         private final int least;
         private long value;
 
@@ -390,7 +390,7 @@ abstract class ImprovisedHistory {
             this(random, -3);
         }
 
-        /** One to which numbers from {@code least} on are added. */
+        /** Creates a counter whose additions are at least {@code least}. */
         OfCounter(Random random, int least) {
             super(random, 0);
             this.least = least;

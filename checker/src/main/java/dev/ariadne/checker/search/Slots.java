@@ -5,15 +5,16 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where open operations are: each has a place of its own from its invocation to its completion, and places are given again, so
- * that a set of open operations is a mask of as many bits as are open at once. Beside that, what such masks say of them all.
+ * Assigns a slot to each open operation, from its invocation to its completion. Slots are reused, so a set of open
+ * operations is a bit mask that is only as wide as the concurrency. This class also maintains masks that classify the
+ * open operations.
  */
-final class Places {
-    static final int NOBODY = -1;
+final class Slots {
+    static final int NONE = -1;
 
     private Problem problem;
 
-    /** The problem, if it is one. */
+    /** The problem if it is a {@link CellProblem}, or null. */
     private @Nullable CellProblem cells;
 
     private final boolean eagerReads;
@@ -22,21 +23,24 @@ final class Places {
     private final boolean neededValues;
     private int horizon;
 
-    /** How many words a mask has. */
+    /** The number of words in a mask. */
     int words = 1;
 
-    // ---- by place
+    // ---- indexed by slot
 
-    /** The operation there; {@link #NOBODY} if it is free. */
+    /** The operation in each slot, or {@link #NONE} if the slot is free. */
     int[] operationAt = new int[Long.SIZE];
 
-    /** As many words each as a mask has: those that are the same, and whose turn is before. */
+    /** For each slot, the mask of equivalent operations that must be linearized first. */
     private long[] before = new long[Long.SIZE];
 
-    /** By operation, while it is open and after that. */
-    private int[] placeOf;
+    /** The slot of each operation, which is kept after it completes. */
+    private int[] slotOf;
 
-    /** What {@link #rewind} can undo, latest last: an operation that took a place, or the complement of one that left it. */
+    /**
+     * The undo log for {@link #rewind}: an operation's number if it took a slot, or its bitwise complement if it left
+     * one.
+     */
     private int[] moves = new int[0];
 
     private int moved;
@@ -46,39 +50,39 @@ final class Places {
 
     long[] occupied = new long[1];
 
-    /** Those of unknown outcome. */
+    /** Indeterminate operations. */
     long[] lost = new long[1];
 
-    /** Those that are linearized as soon as they are legal. */
+    /** Operations that are linearized as soon as they are legal. */
     long[] eager = new long[1];
 
-    /** Those that answer by the horizon. */
+    /** Operations that succeed by the horizon. */
     long[] answering = new long[1];
 
     /** Writes that need no longer be owed when another write is linearized. */
     long[] unseen = new long[1];
 
-    /** Those that some other comes after that is the same. */
+    /** Operations that must precede some equivalent operation. */
     private long[] inTurn = new long[1];
 
-    /** Those that refuse a value. */
+    /** Operations that refuse a value. */
     long[] refusing = new long[1];
 
-    /** Those that lead from one value that they require or do not refuse to another. */
+    /** Writes that require or refuse a value. */
     long[] leading = new long[1];
 
-    /** Those that require a value. */
+    /** Operations that require a value. */
     private long[] demanding = new long[1];
 
-    // ---- by value; empty if states are no values
+    // ---- indexed by value; empty unless the model is a cell
 
-    /** As many words each as a mask has: the operations that require it and can happen there. */
+    /** For each value, the mask of operations that require it and are possible in that state. */
     long[] requiring;
 
-    /** How many open operations leave it. */
+    /** The number of open writes of each value. */
     int[] openWriters;
 
-    Places(Problem problem, EnumSet<Reduction> reductions, int horizon) {
+    Slots(Problem problem, EnumSet<Reduction> reductions, int horizon) {
         this.problem = problem;
         this.cells = problem instanceof CellProblem these ? these : null;
         this.horizon = horizon;
@@ -86,39 +90,42 @@ final class Places {
         equalsInTurn = reductions.contains(Reduction.EQUALS_IN_TURN);
         unseenWrites = reductions.contains(Reduction.UNSEEN_WRITES);
         neededValues = reductions.contains(Reduction.NEEDED_VALUES);
-        placeOf = new int[problem.invoked.length];
+        slotOf = new int[problem.invoked.length];
         requiring = new long[cells == null ? 0 : cells.values + 1];
         openWriters = new int[cells == null ? 0 : cells.values];
-        Arrays.fill(operationAt, NOBODY);
+        Arrays.fill(operationAt, NONE);
     }
 
-    int place(int operation) {
-        return placeOf[operation];
+    int slot(int operation) {
+        return slotOf[operation];
     }
 
-    boolean isEager(int place) {
-        return (eager[place >> 6] & 1L << place) != 0;
+    boolean isEager(int slot) {
+        return (eager[slot >> 6] & 1L << slot) != 0;
     }
 
-    boolean isUnseen(int place) {
-        return (unseen[place >> 6] & 1L << place) != 0;
+    boolean isUnseen(int slot) {
+        return (unseen[slot >> 6] & 1L << slot) != 0;
     }
 
-    boolean isLost(int place) {
-        return (lost[place >> 6] & 1L << place) != 0;
+    boolean isLost(int slot) {
+        return (lost[slot >> 6] & 1L << slot) != 0;
     }
 
-    /** One word of the mask of those that are the same as the operation at {@code place}, and whose turn is before. */
-    long before(int place, int word) {
-        return before[place * words + word];
+    /** Returns one word of the mask of equivalent operations that must precede the one in a slot. */
+    long before(int slot, int word) {
+        return before[slot * words + word];
     }
 
-    /** One word of the mask of those that require no other value than {@code state}, which may stand for dead values. */
+    /**
+     * Returns one word of the mask of operations that require {@code state} or no value. The state may be the merged
+     * dead value.
+     */
     long content(int state, int word) {
         return cells == null ? -1L : requiring[state * words + word] | ~demanding[word];
     }
 
-    /** One word of the mask of those that refuse {@code value}, which may be the one that stands for dead values. */
+    /** Returns one word of the mask of operations that refuse {@code value}, which may be the merged dead value. */
     long refusing(CellProblem cells, int value, int word) {
         long those = 0;
         for (long rest = refusing[word]; rest != 0; rest &= rest - 1) {
@@ -129,7 +136,7 @@ final class Places {
         return those;
     }
 
-    /** Whether an open operation requires or refuses {@code value}. */
+    /** Returns whether an open operation requires or refuses {@code value}. */
     boolean isObserved(CellProblem cells, int value) {
         for (int word = 0; word < words; word++) {
             if ((requiring[value * words + word] | refusing(cells, value, word)) != 0) {
@@ -139,7 +146,7 @@ final class Places {
         return false;
     }
 
-    /** One word of the mask of those that {@code operation}, linearized, hides. */
+    /** Returns one word of the mask of writes that linearizing {@code operation} would hide. */
     long hidden(CellProblem cells, int operation, int word) {
         if (cells.refuses[operation] == CellProblem.NONE) {
             return unseen[word];
@@ -153,9 +160,9 @@ final class Places {
         return those;
     }
 
-    // ---- to and fro
+    // ---- taking and releasing slots
 
-    /** Gives an operation a place. Returns it; {@link #words} may be more than before. */
+    /** Assigns and returns a slot for an operation. This may increase {@link #words}. */
     int take(int operation) {
         makeRoom(operation);
         int word = 0;
@@ -165,18 +172,18 @@ final class Places {
                 widen();
             }
         }
-        int place = word * Long.SIZE + Long.numberOfTrailingZeros(~occupied[word]);
-        placeOf[operation] = place;
-        put(operation, place);
+        int slot = word * Long.SIZE + Long.numberOfTrailingZeros(~occupied[word]);
+        slotOf[operation] = slot;
+        put(operation, slot);
         record(operation);
-        return place;
+        return slot;
     }
 
-    private void put(int operation, int place) {
-        int word = place >> 6;
-        long bit = 1L << place;
+    private void put(int operation, int slot) {
+        int word = slot >> 6;
+        long bit = 1L << slot;
         occupied[word] |= bit;
-        operationAt[place] = operation;
+        operationAt[slot] = operation;
         int completed = problem.completed[operation];
         if (completed == Columns.NEVER) {
             lost[word] |= bit;
@@ -184,7 +191,7 @@ final class Places {
         if (eagerReads && problem.reads[operation]) {
             eager[word] |= bit;
         } else if (equalsInTurn) {
-            takeTurns(operation, place);
+            takeTurns(operation, slot);
         }
         if (cells != null) {
             note(cells, operation, word, bit);
@@ -192,7 +199,7 @@ final class Places {
         }
     }
 
-    /** Adds the operation to what values are told by. */
+    /** Adds the operation to the per-value masks and counts. */
     private void note(CellProblem cells, int operation, int word, long bit) {
         int required = cells.requires[operation];
         if (required != CellProblem.NONE) {
@@ -212,7 +219,7 @@ final class Places {
         }
     }
 
-    /** Says whether its answer counts, and whether another may hide it. */
+    /** Records whether the operation completes by the horizon, and whether another write may hide it. */
     private void lookAhead(CellProblem cells, int operation, int word, long bit) {
         if (problem.completed[operation] == Columns.NEVER) {
             return;
@@ -225,39 +232,39 @@ final class Places {
         }
     }
 
-    /** Sets the horizon: only what answers up to there counts as needing values, as the problem says by now. */
+    /** Adopts the problem's new horizon. Only operations that complete by then count as needing values. */
     void lookTo(int newHorizon) {
         horizon = newHorizon;
         Arrays.fill(answering, 0);
         Arrays.fill(unseen, 0);
-        for (int place = 0; place < operationAt.length; place++) {
-            if (cells != null && operationAt[place] != NOBODY) {
-                lookAhead(cells, operationAt[place], place >> 6, 1L << place);
+        for (int slot = 0; slot < operationAt.length; slot++) {
+            if (cells != null && operationAt[slot] != NONE) {
+                lookAhead(cells, operationAt[slot], slot >> 6, 1L << slot);
             }
         }
     }
 
-    /** Whether {@link Reduction#NEEDED_VALUES} keeps {@code value} from being written unseen. */
+    /** Returns whether {@link Reduction#NEEDED_VALUES} forbids writing {@code value} unobserved. */
     private boolean isNeeded(CellProblem cells, int value) {
         return neededValues && cells.lastNeeded[value] >= 0 && cells.isUnique(value);
     }
 
-    /** Puts the operation in turn with those that are the same. */
-    private void takeTurns(int operation, int place) {
+    /** Orders the operation relative to equivalent open operations. */
+    private void takeTurns(int operation, int slot) {
         if (cells != null && (problem.reads[operation] || openWriters[cells.leaves[operation]] == 0)) {
             return;
         }
         for (int word = 0; word < words; word++) {
             for (long rest = occupied[word]; rest != 0; rest &= rest - 1) {
                 int other = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
-                if (other != place && problem.same(operation, operationAt[other])) {
-                    takeTurns(operation, place, operationAt[other], other);
+                if (other != slot && problem.same(operation, operationAt[other])) {
+                    takeTurns(operation, slot, operationAt[other], other);
                 }
             }
         }
     }
 
-    private void takeTurns(int operation, int place, int other, int otherPlace) {
+    private void takeTurns(int operation, int slot, int other, int otherSlot) {
         int end = problem.completed[operation];
         int otherEnd = problem.completed[other];
         boolean bothLost = end == Columns.NEVER && otherEnd == Columns.NEVER;
@@ -265,22 +272,22 @@ final class Places {
             return;
         }
         boolean isLater = end == otherEnd ? problem.invoked[operation] > problem.invoked[other] : end > otherEnd;
-        int first = isLater ? otherPlace : place;
-        int second = isLater ? place : otherPlace;
+        int first = isLater ? otherSlot : slot;
+        int second = isLater ? slot : otherSlot;
         before[second * words + (first >> 6)] |= 1L << first;
         inTurn[first >> 6] |= 1L << first;
     }
 
-    /** The place is free again. */
-    void release(int place) {
-        record(~operationAt[place]);
-        remove(place);
+    /** Frees a slot. */
+    void release(int slot) {
+        record(~operationAt[slot]);
+        remove(slot);
     }
 
-    private void remove(int place) {
-        int word = place >> 6;
-        long others = ~(1L << place);
-        int operation = operationAt[place];
+    private void remove(int slot) {
+        int word = slot >> 6;
+        long others = ~(1L << slot);
+        int operation = operationAt[slot];
         if (cells != null) {
             if (cells.requires[operation] != CellProblem.NONE) {
                 requiring[cells.requires[operation] * words + word] &= others;
@@ -292,7 +299,7 @@ final class Places {
         if ((inTurn[word] & ~others) != 0) {
             leaveTurns(word, others);
         }
-        for (int each = place * words; each < (place + 1) * words; each++) {
+        for (int each = slot * words; each < (slot + 1) * words; each++) {
             before[each] = 0;
         }
         occupied[word] &= others;
@@ -303,23 +310,23 @@ final class Places {
         refusing[word] &= others;
         leading[word] &= others;
         demanding[word] &= others;
-        operationAt[place] = NOBODY;
+        operationAt[slot] = NONE;
     }
 
-    /** Nobody's turn is after what is not among {@code others} of that word any more. */
+    /** Clears the bits outside {@code others} from one word of every {@link #before} mask. */
     private void leaveTurns(int word, long others) {
         for (int waiting = 0; waiting < words; waiting++) {
             for (long rest = occupied[waiting]; rest != 0; rest &= rest - 1) {
-                int place = waiting * Long.SIZE + Long.numberOfTrailingZeros(rest);
-                before[place * words + word] &= others;
+                int slot = waiting * Long.SIZE + Long.numberOfTrailingZeros(rest);
+                before[slot * words + word] &= others;
             }
         }
         inTurn[word] &= others;
     }
 
-    // ---- back
+    // ---- undo
 
-    /** From now on {@link #rewind} can undo what is done. */
+    /** Starts the undo log for {@link #rewind}. */
     void startRecording() {
         recording = true;
     }
@@ -333,35 +340,35 @@ final class Places {
         }
     }
 
-    /** How many moves {@link #rewind} could undo. */
+    /** Returns the length of the undo log. */
     int moved() {
         return moved;
     }
 
-    /** Undoes all moves but the first so many. */
+    /** Undoes moves until the log has length {@code toMoved}. */
     void rewind(int toMoved) {
         while (moved > toMoved) {
             int move = moves[--moved];
             if (move >= 0) {
-                remove(placeOf[move]);
+                remove(slotOf[move]);
             } else {
-                put(~move, placeOf[~move]);
+                put(~move, slotOf[~move]);
             }
         }
     }
 
-    /** The first so many moves will not be undone. */
+    /** Discards the first {@code first} entries of the undo log. */
     void keep(int first) {
         moved -= first;
         System.arraycopy(moves, first, moves, 0, moved);
     }
 
-    // ---- room
+    // ---- capacity
 
-    /** What is known ahead has room from the beginning. */
+    /** Grows the arrays for online checking. An offline problem has its full size from the start. */
     private void makeRoom(int operation) {
-        if (operation >= placeOf.length) {
-            placeOf = Arrays.copyOf(placeOf, problem.invoked.length);
+        if (operation >= slotOf.length) {
+            slotOf = Arrays.copyOf(slotOf, problem.invoked.length);
         }
         if (cells != null && cells.values > openWriters.length) {
             openWriters = Arrays.copyOf(openWriters, 2 * cells.values);
@@ -382,13 +389,13 @@ final class Places {
         refusing = Arrays.copyOf(refusing, wider);
         leading = Arrays.copyOf(leading, wider);
         demanding = Arrays.copyOf(demanding, wider);
-        int places = operationAt.length;
-        operationAt = Arrays.copyOf(operationAt, 2 * places);
-        Arrays.fill(operationAt, places, 2 * places, NOBODY);
+        int slots = operationAt.length;
+        operationAt = Arrays.copyOf(operationAt, 2 * slots);
+        Arrays.fill(operationAt, slots, 2 * slots, NONE);
         words = wider;
     }
 
-    /** A column of masks, with twice the words each, and with so many rows. */
+    /** Returns a copy of an array of masks with twice the words per mask and the given number of masks. */
     private long[] wide(long[] masks, int rows) {
         long[] wide = new long[rows * 2 * words];
         for (int at = 0; at < masks.length; at++) {
@@ -397,13 +404,13 @@ final class Places {
         return wide;
     }
 
-    /** Becomes like {@code other}, which is about the same problem. */
-    void copyOf(Places other) {
+    /** Copies {@code other}, which must have the same problem. */
+    void copyOf(Slots other) {
         words = other.words;
         operationAt = copy(other.operationAt, operationAt);
         before = copy(other.before, before);
         inTurn = copy(other.inTurn, inTurn);
-        placeOf = copy(other.placeOf, placeOf);
+        slotOf = copy(other.slotOf, slotOf);
         occupied = copy(other.occupied, occupied);
         lost = copy(other.lost, lost);
         eager = copy(other.eager, eager);
@@ -432,16 +439,16 @@ final class Places {
         return to;
     }
 
-    /** Goes over to a problem with other numbers for states and the same for operations. */
+    /** Switches to a problem with different state numbers and the same operation numbers. */
     void renumber(Problem other) {
         problem = other;
         if (other instanceof CellProblem these) {
             cells = these;
             openWriters = new int[these.values];
             requiring = new long[(these.values + 1) * words];
-            for (int place = 0; place < operationAt.length; place++) {
-                if (operationAt[place] != NOBODY) {
-                    note(these, operationAt[place], place >> 6, 1L << place);
+            for (int slot = 0; slot < operationAt.length; slot++) {
+                if (operationAt[slot] != NONE) {
+                    note(these, operationAt[slot], slot >> 6, 1L << slot);
                 }
             }
         }

@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds values that were written as one thing and read as another, such as a number that a store answers as text. */
-final class Spelling {
-    private Spelling() {}
+/** Detects a value that was written as one type and read as another, such as a number that a store returns as text. */
+final class TypeMismatch {
+    private TypeMismatch() {}
 
-    /** Says so of what {@code failing} answers, which nobody asked to leave; empty if that is not why. */
+    /**
+     * Returns a hint if the failing operation observed a value that was written only as a different type, or an empty
+     * string.
+     */
     static String hint(Operation failing, List<Operation> all) {
         List<Object> answered = parts(failing.output());
         answered.addAll(parts(failing.input()));
@@ -31,8 +34,9 @@ final class Spelling {
             for (Operation operation : written.contains(answer) ? List.<Operation>of() : all) {
                 for (Object value : parts(operation.input())) {
                     if (!value.equals(answer) && text(value).equals(text(answer))) {
-                        return " " + text(value) + " was written as " + kind(value) + ", by " + Words.subject(operation)
-                                + ", and read as " + kind(answer) + "; the two are not equal.";
+                        return " " + text(value) + " was written as " + kind(value) + ", by "
+                                + Labels.subject(operation) + ", and read as " + kind(answer)
+                                + "; the two are not equal.";
                     }
                 }
             }
@@ -40,7 +44,7 @@ final class Spelling {
         return "";
     }
 
-    /** The values that {@code value} is made of. */
+    /** Flattens a value into its scalar parts. */
     private static List<Object> parts(@Nullable Object value) {
         List<Object> parts = new ArrayList<>();
         if (value instanceof Collection<?> collection) {
@@ -56,7 +60,7 @@ final class Spelling {
         return parts;
     }
 
-    /** What a value looks like without what tells its kind. */
+    /** Returns a value's text without any indication of its type. */
     private static String text(Object value) {
         String name = value instanceof Keyword keyword
                 ? keyword.name()
@@ -69,11 +73,13 @@ final class Spelling {
     private static String kind(Object value) {
         if (value instanceof Long || value instanceof BigInteger) {
             return "a number";
+        } else if (value instanceof Integer) {
+            return "an int";
         } else if (value instanceof Number) {
             return "a number with a fraction";
         } else if (value instanceof String) {
             return "text";
         }
-        return value instanceof Keyword ? "a keyword" : value instanceof Boolean ? "a truth value" : "a symbol";
+        return value instanceof Keyword ? "a keyword" : value instanceof Boolean ? "a boolean" : "a symbol";
     }
 }

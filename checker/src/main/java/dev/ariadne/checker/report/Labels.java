@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Operations for people to read: {@code write 1}, {@code read -> 1}, with the process in front where it matters. */
-final class Words {
-    /** Where a long value is cut. */
+/** Formats operations and values for reports, as in {@code write 1} or {@code read -> 1}. */
+final class Labels {
+    /** The length at which a value is abbreviated. */
     private static final int VALUE_CHARS_MAX = 60;
 
     private static final int REASON_CHARS_MAX = 160;
 
-    /** How many elements are named. */
+    /** The maximum number of elements to list. */
     private static final int ELEMENTS_MAX = 4;
 
-    private Words() {}
+    private Labels() {}
 
-    /** With process and event. */
+    /** Formats an operation with its process and invocation event. */
     static String operation(Operation operation) {
         return subject(operation) + " (event " + operation.invoked().event() + ")";
     }
 
-    /** With the process. */
+    /** Formats an operation with its process. */
     static String subject(Operation operation) {
         return "process " + clean(operation.client()) + "'s " + label(operation);
     }
 
-    /** What was asked and answered. An answer that only repeats the question, or says nothing, is left out. */
+    /** Formats an operation's request and response. A response that is empty or only echoes the request is omitted. */
     static String label(Operation operation) {
         StringBuilder label = new StringBuilder(clean(operation.function()));
         if (operation.input() != null) {
@@ -43,7 +43,7 @@ final class Words {
         return label.toString();
     }
 
-    /** " looking only at 1, 2": what to look at. */
+    /** Describes a projection, as in "looking only at 1, 2". */
     static String lookingAt(List<?> elements) {
         List<String> names = elements.stream()
                 .limit(ELEMENTS_MAX)
@@ -53,7 +53,7 @@ final class Words {
         return "looking only at " + String.join(", ", names) + (more == 0 ? "" : " and " + more + " more");
     }
 
-    /** {@code text} with characters that would not show, or would move others, as their numbers. */
+    /** Escapes invisible characters and those that would disturb the layout. */
     static String clean(String text) {
         StringBuilder clean = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -73,7 +73,7 @@ final class Words {
         return shorten(clean(Values.print(value)));
     }
 
-    /** A model's reason. */
+    /** Escapes and abbreviates a model's reason. */
     static String reason(String reason) {
         return shorten(clean(reason), REASON_CHARS_MAX);
     }
@@ -82,7 +82,7 @@ final class Words {
         return shorten(text, VALUE_CHARS_MAX);
     }
 
-    /** {@code text}, its middle left out if it is longer than {@code max}; never cuts a surrogate pair. */
+    /** Removes the middle of a text that is longer than {@code max}, without splitting a surrogate pair. */
     static String shorten(String text, int max) {
         int length = text.codePointCount(0, text.length());
         if (length <= max) {

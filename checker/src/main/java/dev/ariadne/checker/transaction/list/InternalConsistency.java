@@ -5,11 +5,11 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Phenomenon;
 
 /**
- * What the steps of one transaction say of each other: a read shows what was read before and what was appended since, and nothing that
- * is appended only later.
+ * Checks a transaction's internal consistency. A read must show the transaction's previous read and its appends since
+ * then, and none of its later appends.
  */
-final class OwnSteps {
-    /** Takes what was found. */
+final class InternalConsistency {
+    /** Receives anomalies. */
     interface Sink {
         void add(Phenomenon phenomenon, int key, String words, Integer... transactions);
     }
@@ -18,15 +18,15 @@ final class OwnSteps {
     private final Versions versions;
     private final int transaction;
 
-    private OwnSteps(TransactionHistory history, Versions versions, int transaction) {
+    private InternalConsistency(TransactionHistory history, Versions versions, int transaction) {
         this.history = history;
         this.versions = versions;
         this.transaction = transaction;
     }
 
-    /** Looks at a transaction that touches some key more than once; one of each phenomenon is told. */
+    /** Checks a transaction that accesses some key more than once, and reports each phenomenon at most once. */
     static void check(TransactionHistory history, Versions versions, int transaction, Sink sink) {
-        OwnSteps steps = new OwnSteps(history, versions, transaction);
+        InternalConsistency steps = new InternalConsistency(history, versions, transaction);
         int to = history.stepsEnd(transaction);
         boolean internal = false;
         boolean future = false;
@@ -40,7 +40,7 @@ final class OwnSteps {
                         Phenomenon.INTERNAL,
                         history.key(step),
                         "%1$s read " + steps.key(step) + " as " + Lists.excerpt(history, step)
-                                + ", which does not follow from what it had read and appended before",
+                                + ", which is inconsistent with its own earlier reads and appends",
                         transaction);
             }
             int early = future ? -1 : steps.fromLater(step);
@@ -60,7 +60,7 @@ final class OwnSteps {
         return EdnWriter.excerpt(history.keyName(history.key(step)));
     }
 
-    /** Whether a read is the last one before it, if there is one, and all that was appended since. */
+    /** Returns whether a read equals the transaction's previous read, if any, followed by its appends since then. */
     private boolean followsFromBefore(int read) {
         int key = history.key(read);
         int list = history.value(read);
@@ -80,7 +80,7 @@ final class OwnSteps {
         return true;
     }
 
-    /** An append behind a read whose element the read shows, or -1. */
+    /** Returns a later append of the same transaction whose element the read shows, or -1. */
     private int fromLater(int read) {
         int key = history.key(read);
         int list = history.value(read);

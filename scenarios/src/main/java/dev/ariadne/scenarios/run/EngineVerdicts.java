@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What several engines, or one, say of the same history. */
-final class Opinions {
+/** The verdicts of one or more engines on the same history. */
+final class EngineVerdicts {
     private final Map<String, Verdict> byEngine = new LinkedHashMap<>();
 
     void add(String engine, Verdict verdict) {
@@ -24,7 +24,7 @@ final class Opinions {
         return byEngine;
     }
 
-    /** What is known of the history, from an engine that knows it if there is one. There is an opinion. */
+    /** Returns the first definite verdict, or else the first one. There must be at least one verdict. */
     Verdict verdict() {
         return byEngine.values().stream()
                 .filter(verdict -> verdict.answer() != Answer.UNKNOWN)
@@ -33,8 +33,8 @@ final class Opinions {
     }
 
     /**
-     * On what the engines disagree, with the first two that do; null if on nothing. To know is no disagreement with not to know,
-     * but for an engine that says all was well up to an event past the one where another says it was not.
+     * Describes the first disagreement between two engines, or returns null. An unknown verdict disagrees only if it
+     * claims that there is no violation up to an event past another engine's violation.
      */
     @Nullable
     String disagreement() {
@@ -68,7 +68,7 @@ final class Opinions {
             case LINEARIZABLE -> "linearizable";
             case NOT_LINEARIZABLE ->
                 "not linearizable at event " + verdict.event().orElseThrow();
-            case UNKNOWN -> "well before event " + verdict.event().orElseThrow();
+            case UNKNOWN -> "no violation before event " + verdict.event().orElseThrow();
         };
     }
 }

@@ -3,13 +3,13 @@ package dev.ariadne.checker.edn;
 import java.util.function.Function;
 
 /**
- * The values read last, so that equal ones are mostly one object: a history repeats its values, in an invocation and its
- * completion above all. It forgets, and so stays small whatever the text holds.
+ * A fixed-size cache that deduplicates recently parsed values. It saves memory because histories repeat their values,
+ * especially between an invocation and its completion.
  */
-final class Recent {
+final class ValueCache {
     private static final int SLOTS = 1 << 14;
 
-    /** Each value is in the slot that its hash names, until another takes the slot. */
+    /** A direct-mapped table: a new value evicts the one in its slot. */
     private final Object[] slots = new Object[SLOTS];
 
     private final Keyword[] keywords = new Keyword[1 << 10];
@@ -35,7 +35,7 @@ final class Recent {
         return string;
     }
 
-    /** The keyword of that name, by {@code make} if it is not known. */
+    /** Returns the cached keyword with that name, or creates it with {@code make}. */
     Keyword keyword(String name, Function<String, Keyword> make) {
         int slot = spread(name.hashCode()) & keywords.length - 1;
         Keyword known = keywords[slot];
@@ -46,12 +46,12 @@ final class Recent {
         return known;
     }
 
-    /** A value that equals {@code value}. */
+    /** Returns a cached value equal to {@code value}, or caches and returns {@code value}. */
     <T> T same(T value) {
         int slot = slot(value.hashCode());
         Object known = slots[slot];
         if (known != null && known.getClass() == value.getClass() && known.equals(value)) {
-            @SuppressWarnings("unchecked") // it has the class of value
+            @SuppressWarnings("unchecked") // the classes were compared above
             T same = (T) known;
             return same;
         }
@@ -68,7 +68,7 @@ final class Recent {
         return product ^ product >>> 16;
     }
 
-    /** As {@link String#hashCode}. */
+    /** Computes the same hash as {@link String#hashCode}. */
     private static int hash(char[] chars, int from, int to) {
         int hash = 0;
         for (int i = from; i < to; i++) {
