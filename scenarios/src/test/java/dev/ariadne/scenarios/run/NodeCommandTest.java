@@ -64,7 +64,7 @@ class NodeCommandTest {
         complains(USAGE, "'nonsense' is not an address", "--cluster", "nonsense");
         complains(USAGE, "--id 4 is out of range: --cluster has 1 addresses", "--id", "4");
         complains(USAGE, "port must be between 0 and 65535, but is 99999", "--cluster", "127.0.0.1:99999");
-        complains(USAGE, "contains a duplicate address", "--cluster", "127.0.0.1:1,127.0.0.1:1");
+        complains(USAGE, "the cluster contains a duplicate address", "--cluster", "127.0.0.1:1,127.0.0.1:1");
         complains(USAGE, "'nonsense' is not an address", "--listen", "nonsense");
         complains(USAGE, "node 1 at 127.0.0.1:1 is not one of the initial members", "--listen", "127.0.0.1:1");
         complains(CANNOT_RUN, "node 1 cannot join: no member responded", "--join");
@@ -191,7 +191,10 @@ class NodeCommandTest {
         says("the limit on concurrent operations must be positive, not -1", "operations = -1", Map.of());
         says("the limit on concurrent watches must be positive, not 0", "", Map.of("ARIADNE_WATCHES", "0"));
         says("--body-kib must be between 1 and 2097151, not 0", "body-kib = 0", Map.of());
-        says("(1048576 bytes) must not be less than the limit for one body (2102272 bytes)", "bodies-mib = 1", Map.of());
+        says(
+                "the size limit for all bodies (1048576 bytes) must not be less than the limit for one body (2102272 bytes)",
+                "bodies-mib = 1",
+                Map.of());
         complains(USAGE, "cannot read " + temporary + "/none: ", "--config", temporary + "/none");
     }
 
