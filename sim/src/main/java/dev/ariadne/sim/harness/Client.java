@@ -75,8 +75,7 @@ public final class Client {
         } catch (Exception e) {
             failed++;
             lastFailure = e;
-            System.err.println("operation failed: " + e);
-            Services.sleep(pauseMillis);
+            Services.logAndSleep("operation failed: " + e, pauseMillis);
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MAX_MILLIS);
             return false;
         }

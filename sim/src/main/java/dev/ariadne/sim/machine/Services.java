@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.MachineHooks;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +72,12 @@ public final class Services {
         checkState(Guest.current() != null, "%s must be called from the client's own code.", calls);
     }
 
-    /** Sleeps in simulated time. The agent does not rewrite Ariadne's own calls of {@code Thread.sleep}, so this goes through the JDK. */
-    public static void sleep(long millis) throws InterruptedException {
+    /**
+     * Prints a line to the current machine's log, and sleeps in simulated time. The agent does not rewrite Ariadne's own classes, so
+     * {@code System.err} and {@code Thread.sleep} would be the real ones here.
+     */
+    public static void logAndSleep(String line, long millis) throws InterruptedException {
+        MachineHooks.err(System.err).println(line);
         TimeUnit.MILLISECONDS.sleep(millis);
     }
 
