@@ -143,6 +143,10 @@ final class Catalog {
                 }
             }
         }
+        // Loading the TCK starts a watchdog, which would report this JVM as stuck because it runs no test.
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("WedgedTestDetector"))
+                .forEach(Thread::interrupt);
         return found;
     }
 

@@ -11,8 +11,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -87,5 +89,10 @@ public final class SingletonCases {
         logger.setLevel(Level.FINE);
         System.out.println("level "
                 + ManagementFactory.getPlatformMXBean(PlatformLoggingMXBean.class).getLoggerLevel(logger.getName()));
+
+        // These lines must not depend on whether the JVM or an earlier run has assigned a hash to the module or the null keys.
+        System.out.println(SingletonCases.class.getModule());
+        System.out.println(new WeakHashMap<>().containsKey(null) + " " + new IdentityHashMap<>().containsKey(null));
+        System.out.println(new Object().hashCode());
     }
 }

@@ -4,22 +4,22 @@ import dev.ariadne.sim.hook.SecurityManagers;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the first thread of a process does. */
+/** The code that the first thread of a process runs. */
 interface Body {
     void run(ProgramSpace space) throws Throwable;
 
     /** Returns the main class and its arguments. */
     List<String> command();
 
-    /** The classes that it runs with. */
+    /** Returns the classes for a new process. */
     ProgramSpace takeSpace(ProgramSource program);
 
     void giveBack(ProgramSpace space);
 
-    /** Whether only threads of the process can wake others, and not the test. */
+    /** Whether the test cannot wake the threads of the process. */
     boolean isAlone();
 
-    /** Whether the run fails with whatever one of its threads does not catch. */
+    /** Whether every uncaught exception fails the run. */
     boolean mustSucceed();
 
     /** A {@code main} method, as {@code java} starts it. */
@@ -57,7 +57,7 @@ interface Body {
         }
     }
 
-    /** Code of the test, which stays with its classes. */
+    /** Code of the test, which runs with the test's classes. */
     record Code(Task task, ProgramSpace space) implements Body {
         static Code of(Task task) {
             return of(task, task);

@@ -131,7 +131,7 @@ final class ClassPath {
         return paths;
     }
 
-    /** What the manifest of a jar adds, as launchers do whose class path is too long for a command line. */
+    /** Returns the class path in the manifest of a jar. Launchers use it when a class path is too long for a command line. */
     private static List<Path> namedBy(Path jar) {
         List<Path> paths = new ArrayList<>();
         try (JarFile file = new JarFile(jar.toFile())) {

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.machine;
 
-/** Ends a run because of what happened on a thread of a machine, which is its cause. */
+/** Ends a run because of a failure on a thread of a machine. That failure is the cause of this exception. */
 public final class MachineFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

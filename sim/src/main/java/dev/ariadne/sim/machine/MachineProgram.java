@@ -10,7 +10,7 @@ import dev.ariadne.sim.process.ThreadedHost;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a machine is to the supervisor: something that boots a {@link MachineProcess}. */
+/** The supervisor's view of a machine: a program that boots a {@link MachineProcess}. */
 final class MachineProgram implements Program {
     /** The beginning of 2026, when every run begins. */
     private static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
@@ -18,7 +18,7 @@ final class MachineProgram implements Program {
     private final Machine machine;
     private final ProgramSource source;
 
-    /** What the local monotonic clock shows when the wall clock is at the beginning of the run; set at the first boot. */
+    /** The value of the local monotonic clock at the start of the run. The first boot sets it. */
     private long clockOrigin = Long.MIN_VALUE;
 
     private @Nullable MachineProcess last;

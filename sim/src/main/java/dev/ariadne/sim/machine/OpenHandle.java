@@ -5,7 +5,7 @@ import dev.ariadne.sim.hook.FileHandle;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 
-/** An open file as hooks know it. Files know no hooks, since they are used without an agent too. */
+/** Adapts an open file for the hooks. The file classes cannot depend on the hooks, because they are also used without the agent. */
 record OpenHandle(OpenFile file) implements FileHandle {
     @Override
     public int read() throws IOException {

@@ -7,15 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Programs that lie in jars and directories of their own. Their classes come from there alone, so that they may need other versions of a
- * library than the simulation or its test does.
+ * Loads programs from their own jars and directories only, so that they can use other library versions than the simulator or the test.
  */
 public final class ProgramFiles extends URLClassLoader {
     static {
         registerAsParallelCapable();
     }
 
-    /** @param files jars, and directories of classes, in the order in which they are asked */
+    /** @param files jars and class directories, in search order */
     public ProgramFiles(List<Path> files) {
         super(files.stream().map(ProgramFiles::url).toArray(URL[]::new), new Shared());
         ClassPath.add(files);
@@ -29,7 +28,7 @@ public final class ProgramFiles extends URLClassLoader {
         }
     }
 
-    /** Of the classes outside, those that machines and simulation share. */
+    /** Finds only the outside classes that machines share with the simulator. */
     private static final class Shared extends ClassLoader {
         static {
             registerAsParallelCapable();

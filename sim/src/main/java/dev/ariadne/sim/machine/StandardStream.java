@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A standard stream of a process: from it there is nothing to read, and what is written ends up in the trace. */
+/** A standard stream of a process. Reads reach the end at once, and writes go to the trace. */
 final class StandardStream implements FileHandle {
     private final Output output;
 

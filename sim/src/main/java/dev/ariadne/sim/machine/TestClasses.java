@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of a test, loaded for one run of it, so that machines can run what the test hands them. Code of the test, and what it calls,
- * belongs to its machines as much as any program: it waits on their clock, and has static state for this run alone.
+ * The classes of a test, loaded for one run so that machines can execute the test's code. Like any program, that code uses the machine's clock
+ * and has fresh static state in each run.
  */
 public final class TestClasses implements AutoCloseable {
     private static final String MACHINE = "dev/ariadne/sim/machine/Machine";
@@ -32,7 +32,7 @@ public final class TestClasses implements AutoCloseable {
         return References.lead(test.getName().replace('.', '/'), MACHINE, type -> file(loader, type));
     }
 
-    /** The file of a class that was built with the test: one that lies in a directory. */
+    /** Returns the file of a class that was built with the test, which means that it is in a directory. Returns null for other classes. */
     private static byte @Nullable [] file(ClassLoader loader, String type) {
         boolean isOther = type.startsWith("[") || ProgramSource.isShared(type.replace('/', '.'));
         URL url = isOther ? null : loader.getResource(type + ".class");
@@ -54,7 +54,7 @@ public final class TestClasses implements AutoCloseable {
     /**
      * Loads classes for one run.
      *
-     * @param interleavesFields whether another thread may go on wherever a field is read or written
+     * @param interleavesFields whether every field access is a scheduling point
      */
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
         return new TestClasses(
@@ -91,17 +91,17 @@ public final class TestClasses implements AutoCloseable {
                 .toList();
     }
 
-    /** The class of this run that has the same code. */
+    /** Returns this run's copy of a class. */
     public Class<?> find(Class<?> type) throws ClassNotFoundException {
         return space.loadClass(type.getName());
     }
 
-    /** Runs code on a machine that calls these classes, and is none of them. */
+    /** Runs a task that calls these classes, but is not one of them, on a machine. */
     public void run(Machine machine, Task task) {
         machine.run(new Body.Code(task, space));
     }
 
-    /** Ends their use, when all machines have ended. */
+    /** Releases the classes. All machines must have ended. */
     @Override
     public void close() {
         TestThreads.forget(loader());

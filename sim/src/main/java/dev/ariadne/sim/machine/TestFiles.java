@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** The files of a machine as a test writes and reads them: no time passes, and nothing fails but for the test's own reasons. */
+/** Lets a test read and write the files of a machine. No simulated time passes, and no fault is injected. */
 final class TestFiles {
     private final SimDisk disk;
     private final FileTree tree;

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Has the calling thread wait until the disk of its machine is done. Whoever else calls, such as the test, does not wait. */
+/** Blocks a simulated thread until its disk operation completes. Other callers, such as the test, do not wait. */
 final class ThreadDiskAccess implements DiskAccess {
     private final ThreadedHost host;
 
@@ -17,7 +17,7 @@ final class ThreadDiskAccess implements DiskAccess {
         this.host = host;
     }
 
-    /** What became of a call. */
+    /** The result of an operation. */
     private static final class Outcome<T> {
         @Nullable
         T result;

@@ -1,5 +1,5 @@
 /**
- * Machines: processes whose program is any unmodified one, with threads, sockets and files.
+ * Machines, which run unmodified programs with threads, sockets and files.
  *
  * <p>A {@link dev.ariadne.sim.machine.Machine} is what a test sees. Each of its incarnations is a {@link
  * dev.ariadne.sim.machine.MachineProcess}, which has threads of its own and classes from a {@link dev.ariadne.sim.machine.ProgramSpace}.

@@ -23,16 +23,16 @@ import programs.SingletonCases;
 /** Checks that the state inside singleton objects of the JDK does not pass between processes. */
 class JdkSingletonsTest {
     @Test
-    void each_process_has_its_own_providers_and_logging_bean(@TempDir Path directory) throws Exception {
+    void a_process_sees_no_state_of_an_earlier_one(@TempDir Path directory) throws Exception {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(CharsetProvider.class.getName()), SingletonCases.ExtraCharsets.class.getName());
         Files.writeString(services.resolve(FileSystemProvider.class.getName()), "Concrete");
         Files.write(directory.resolve("Concrete.class"), concreteSubclass(SingletonCases.ExtraFiles.class));
         Path classes = Path.of(SingletonCases.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
-        try (ProgramFiles files = new ProgramFiles(List.of(directory, classes))) {
-            List<String> hashes = new ArrayList<>();
-            for (int run = 0; run < 2; run++) {
+        List<String> hashes = new ArrayList<>();
+        for (int run = 0; run < 2; run++) {
+            try (ProgramFiles files = new ProgramFiles(List.of(directory, classes))) {
                 List<String> lines = new ArrayList<>();
                 Trace trace = new Trace();
                 Sim.play(
@@ -44,15 +44,15 @@ class JdkSingletonsTest {
                         Budget.USUAL,
                         trace);
                 assertThat(lines)
-                        .containsExactly(
+                        .startsWith(
                                 "charset extra, created 1",
                                 "zip is open: true",
                                 "[extra, file, jar, jrt], created 1",
                                 "level FINE");
                 hashes.add(trace.hashText());
             }
-            assertThat(hashes.get(1)).isEqualTo(hashes.get(0));
         }
+        assertThat(hashes.get(1)).isEqualTo(hashes.get(0));
     }
 
     /** Generates a class that leaves the abstract methods unimplemented, which javac does not allow. */

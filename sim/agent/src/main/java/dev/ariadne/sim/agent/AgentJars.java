@@ -15,11 +15,11 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
-/** Makes the jars that the JVM wants for an agent and for its own class loader, out of wherever these classes were loaded from. */
+/** Creates the jars that the JVM needs for an agent and for its boot class path, from the location of these classes. */
 final class AgentJars {
     private AgentJars() {}
 
-    /** A jar of the agent alone. */
+    /** Creates a jar that contains only the agent. */
     static Path agent() throws IOException {
         Manifest manifest = manifest();
         manifest.getMainAttributes().putValue("Agent-Class", AgentMain.class.getName());
@@ -27,7 +27,7 @@ final class AgentJars {
         return jar("ariadne-agent", manifest, List.of(entry(AgentMain.class), entry(Attacher.class)));
     }
 
-    /** A jar of the hooks, which instrumented classes of the JDK must find. */
+    /** Creates a jar of the hooks, which instrumented classes of the JDK must be able to load. */
     static Path hooks() throws IOException {
         return jar("ariadne-hooks", manifest(), hookClasses());
     }
@@ -60,7 +60,7 @@ final class AgentJars {
         return jar;
     }
 
-    /** The files of the hooks' classes, such as {@code dev/ariadne/sim/hook/Guest.class}. */
+    /** Returns the class files of the hooks, such as {@code dev/ariadne/sim/hook/Guest.class}. */
     static List<String> hookClasses() throws IOException {
         Path source;
         try {

@@ -4,7 +4,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
-/** Where the JVM hands over its instrumentation: at its start with {@code -javaagent}, or later when {@link Attacher} asks for it. */
+/** Receives the JVM's instrumentation, either at startup with {@code -javaagent} or when {@link Attacher} loads the agent. */
 public final class AgentMain {
     @SuppressWarnings("UnusedVariable") // read by its name
     private static volatile @Nullable Instrumentation given;
@@ -19,7 +19,7 @@ public final class AgentMain {
         premain(arguments, instrumentation);
     }
 
-    /** What the JVM has handed over; null if nothing yet. It does so to the class of the system's loader, whichever one has loaded this one. */
+    /** Returns the instrumentation, or null before the agent is loaded. The JVM passes it to the system class loader's copy of this class. */
     static @Nullable Instrumentation instrumentation() {
         try {
             Field field = Class.forName(AgentMain.class.getName(), true, ClassLoader.getSystemClassLoader())

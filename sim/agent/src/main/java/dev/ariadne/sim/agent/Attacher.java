@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Brings the agent into the running JVM. A JVM does not attach to itself, so a child process does it. */
+/** Loads the agent into the running JVM. A JVM cannot attach to itself, so a child process does it. */
 public final class Attacher {
     private static final String ADVICE = "start the JVM with -javaagent:ariadne-sim-agent.jar instead";
 
     private Attacher() {}
 
-    /** The JVM's instrumentation, for which an agent is attached if none is there. */
+    /** Returns the JVM's instrumentation, and attaches the agent first if necessary. */
     static Instrumentation instrumentation() {
         Instrumentation there = AgentMain.instrumentation();
         return there == null ? attach() : there;
@@ -55,10 +55,10 @@ public final class Attacher {
         }
     }
 
-    /** The child: attaches to a process and loads the agent into it. */
+    /** Runs in the child process, which attaches to the given process and loads the agent into it. */
     public static void main(String[] arguments) throws ReflectiveOperationException {
         try {
-            // By name, since not every JDK that compiles this shows the module.
+            // Reflection is needed because the attach module is not visible to every compiler.
             Class<?> type = Class.forName("com.sun.tools.attach.VirtualMachine");
             Object machine = type.getMethod("attach", String.class).invoke(null, arguments[0]);
             type.getMethod("loadAgent", String.class).invoke(machine, arguments[1]);

@@ -65,7 +65,7 @@ final class FileRules {
             stream(rules, RANDOM, method);
         }
         rules.callWithin(RANDOM + "implReadLine()Ljava/lang/String;", RANDOM + "read0()I", "StreamHooks.readNext");
-        // Native in some releases, so that there is no body to answer in.
+        // These methods are native in some releases, so their calls must be replaced.
         for (String method : new String[] {"getFilePointer()J", "length()J", "setLength(J)V"}) {
             rules.call(RANDOM + method, "StreamHooks." + name(method));
             rules.callSuper(RANDOM + method, "SuperFileHooks." + name(method));

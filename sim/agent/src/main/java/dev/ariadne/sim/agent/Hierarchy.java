@@ -13,11 +13,11 @@ import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** What has to be known of other classes to rewrite one, read from their files without loading them. */
+/** Provides the facts about other classes that rewriting a class needs. It reads class files without loading the classes. */
 final class Hierarchy {
     private static final Info NOTHING = new Info("", null, new String[0], false, true, false);
 
-    /** The bytes of a class by its internal name; null if there is none. */
+    /** Returns the class file for an internal name, or null. */
     private final Function<String, byte @Nullable []> files;
 
     /** Whether a class, by its internal name, is part of the program. */
@@ -88,9 +88,9 @@ final class Hierarchy {
     }
 
     /**
-     * The class of the JDK from which a class has a method that it does not declare itself, nor does a parent of the program.
+     * Returns the JDK class from which a class inherits a method, or null if the class or a superclass in the program declares the method.
      *
-     * @param method with its descriptor
+     * @param method the name and descriptor
      */
     @Nullable
     String inherits(String type, String method) {
@@ -105,7 +105,7 @@ final class Hierarchy {
         return at;
     }
 
-    /** Whether a class of the program has static state that each machine initialises anew. */
+    /** Whether a class of the program has static state that each process initializes again. */
     boolean isInitialized(String type) {
         for (String at = type; at != null && isOfProgram.test(at); at = info(at).parent) {
             if (info(at).isInterface) {
@@ -118,7 +118,7 @@ final class Hierarchy {
         return false;
     }
 
-    /** The class that has a static field in the place of the interface that declares it; null if there is none. */
+    /** Returns the class that stores a static field of an interface, or null if the field has not been moved. */
     @Nullable
     String holder(String type, String field) {
         Info declaring = declaring(type, field);
@@ -128,7 +128,7 @@ final class Hierarchy {
         return isMoved ? InterfaceState.holder(declaring.name) : null;
     }
 
-    /** The class that has the static fields of a type; null if it has them itself, or has none but constants. */
+    /** Returns the class that stores the static fields of an interface, or null if the type needs no such class. */
     @Nullable
     String holder(String type) {
         Info info = info(type);
@@ -144,7 +144,7 @@ final class Hierarchy {
         return info(type).isPublic;
     }
 
-    /** The class that declares a static field, as one finds it who reads it through another class. */
+    /** Returns the class that declares a static field, which an instruction can name through a subtype. */
     Info declaring(String type, String field) {
         Info info = info(type);
         if (info == NOTHING || info.fields.containsKey(field)) {
@@ -179,7 +179,7 @@ final class Hierarchy {
         return reader.info;
     }
 
-    /** A class: its parents, and what of it is static. */
+    /** The supertypes and members of a class. */
     static final class Info {
         final String name;
         final @Nullable String parent;
@@ -188,13 +188,13 @@ final class Hierarchy {
         final boolean isPublic;
         boolean hasStaticState;
 
-        /** Its native methods. */
+        /** The native methods, by name and descriptor. */
         final Set<String> natives = new HashSet<>();
 
-        /** Its methods, with their descriptors. */
+        /** All methods, by name and descriptor. */
         final Set<String> methods = ConcurrentHashMap.newKeySet();
 
-        /** Its static fields, and whether an initialiser gives them their value. */
+        /** Maps each static field to whether it gets its value from the static initializer. */
         final Map<String, Boolean> fields = new ConcurrentHashMap<>();
 
         Info(

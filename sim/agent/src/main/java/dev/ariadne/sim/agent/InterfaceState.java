@@ -10,33 +10,33 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Classes that have the static fields of interfaces. Those of an interface itself are final for good, so that the JVM would initialise it once
- * for all machines that ever have it; such a class is initialised anew like any other.
+ * Generates holder classes for the static fields of interfaces. An interface's fields must stay final, so the JVM would initialize them once for
+ * all processes. Each process can initialize a holder again, like any other class.
  */
 public final class InterfaceState {
-    /** What an interface has in the place of its initialiser; the class that has its fields calls it. */
+    /** The method that replaces the static initializer of an interface. The holder calls it. */
     static final String INITIALIZE = "$ariadne$fields";
 
     private static final String SUFFIX = "$ariadne$Fields";
 
     private InterfaceState() {}
 
-    /** The class that has the fields of an interface, by their internal names. */
+    /** Returns the internal name of the holder for an interface. */
     static String holder(String ofInterface) {
         return ofInterface + SUFFIX;
     }
 
-    /** The interface whose fields a class has; null if it is another class. */
+    /** Returns the interface that a holder belongs to, or null if the class is not a holder. */
     public static @Nullable String interfaceOf(String type) {
         return type.endsWith(SUFFIX) ? type.substring(0, type.length() - SUFFIX.length()) : null;
     }
 
-    /** Whether an interface of such a version can have a method that does what its initialiser did. */
+    /** Whether an interface with this class file version can have a static method. */
     static boolean hasMethods(int version) {
         return version >= Opcodes.V1_8;
     }
 
-    /** The class that has the fields, as the compiler might have made it, out of the file of the interface. */
+    /** Generates the class file of the holder from that of the interface. */
     public static byte[] make(byte[] ofInterface) {
         ClassReader reader = new ClassReader(ofInterface);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -88,7 +88,7 @@ public final class InterfaceState {
             }
             MethodVisitor initializer = super.visitMethod(Opcodes.ACC_STATIC, method, descriptor, null, null);
             if (!hasMethods(version)) {
-                return initializer; // in which nothing is private to the interface
+                return initializer; // such an old interface has no private members
             }
             initializer.visitCode();
             initializer.visitMethodInsn(Opcodes.INVOKESTATIC, name, INITIALIZE, "()V", true);
@@ -98,7 +98,7 @@ public final class InterfaceState {
             return null;
         }
 
-        // What else says something of the interface is not true of this class.
+        // The interface's other attributes do not apply to the holder.
 
         @Override
         public void visitSource(@Nullable String source, @Nullable String debug) {

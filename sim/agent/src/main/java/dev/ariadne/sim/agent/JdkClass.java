@@ -14,8 +14,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Rewrites a class of the JDK, which may be loaded already: bodies change, and nothing else does. Threads outside of any simulation
- * find what they always found.
+ * Rewrites a class of the JDK. The class may already be loaded, so only method bodies change. Threads outside a simulation see the original
+ * behaviour.
  */
 final class JdkClass extends ClassVisitor {
     private final Rules rules;
@@ -23,7 +23,7 @@ final class JdkClass extends ClassVisitor {
     private final String name;
     private final boolean isThread;
 
-    /** Whether its monitors are those of one machine, see {@link Rules#waitOnMonitors}. */
+    /** Whether the class's monitors belong to one machine; see {@link Rules#waitOnMonitors}. */
     private final boolean waitsOnMonitors;
 
     private JdkClass(ClassVisitor next, Rules rules, Hierarchy hierarchy, String name, boolean waitsOnMonitors) {
@@ -35,7 +35,7 @@ final class JdkClass extends ClassVisitor {
         isThread = hierarchy.isThread(name);
     }
 
-    /** @param isLoaded whether the class is there already, so that its methods must stay as they are declared */
+    /** @param isLoaded whether the class is already loaded, so that the modifiers of its methods must not change */
     static byte[] rewrite(byte[] file, Rules rules, Hierarchy hierarchy, String name, boolean isLoaded) {
         ClassReader reader = new ClassReader(file);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
@@ -59,7 +59,7 @@ final class JdkClass extends ClassVisitor {
         private final String descriptor;
         private final @Nullable Hook after;
 
-        /** Whether the body has nothing to do with the simulation; so have all static initialisers. */
+        /** Whether the body runs outside the simulation, as all static initializers do. */
         private final boolean isOutside;
 
         private final @Nullable Hook outsideIf;
@@ -136,7 +136,7 @@ final class JdkClass extends ClassVisitor {
             call(hook, "(L" + type + ";)V");
         }
 
-        /** Returns at once what the hook answers, if the test says so. Nothing is on the stack yet, and no local has changed. */
+        /** Emits code that returns the hook's result if the test hook returns true. The stack is still empty, and no local has changed. */
         private void answer(Answer answer) {
             if (answer.tested() == Rules.Tested.ARGUMENTS) {
                 callWithAll(answer.test(), Type.BOOLEAN_TYPE);
@@ -154,8 +154,8 @@ final class JdkClass extends ClassVisitor {
         }
 
         /**
-         * Before a monitor is entered or left for real, it is in the simulation. Where the JDK waits on it, a stand-in is locked instead, for
-         * nobody else could enter what the waiting thread goes on to hold.
+         * Emits the hook that enters or exits a monitor in the simulation before the JVM does. If the class waits on its monitors, the JVM locks
+         * a stand-in instead, because a waiting thread would keep holding the real monitor.
          */
         private void monitor(String hook) {
             if (waitsOnMonitors) {
@@ -166,7 +166,7 @@ final class JdkClass extends ClassVisitor {
             }
         }
 
-        /** What is done last, whether the method returns or throws. */
+        /** Emits the code that runs last, whether the method returns or throws. */
         private void leave() {
             outsideIf("endIf");
             if (isOutside) {
@@ -191,7 +191,7 @@ final class JdkClass extends ClassVisitor {
             super.visitMaxs(stack, locals);
         }
 
-        /** What the method was given, as frames say it. */
+        /** Returns the receiver and the parameters as the types of a stack map frame. */
         private Object[] given() {
             List<Object> given = new ArrayList<>();
             if (!isStatic) {
@@ -261,7 +261,7 @@ final class JdkClass extends ClassVisitor {
             return types.toArray(new Type[0]);
         }
 
-        /** A type as hooks know it: what is internal to the JDK is an object to them. */
+        /** Returns a type as hooks declare it. They use {@code Object} for internal types of the JDK. */
         private Type shown(Type type) {
             boolean isInternal = type.getSort() == Type.OBJECT
                     && !(type.getInternalName().startsWith("java/")
@@ -273,7 +273,7 @@ final class JdkClass extends ClassVisitor {
         private void goOnAt(Label label) {
             super.visitLabel(label);
             super.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
-            super.visitInsn(Opcodes.NOP); // the method's own first frame may stand at its beginning
+            super.visitInsn(Opcodes.NOP); // the method's own first frame may be at its first instruction
         }
 
         @Override

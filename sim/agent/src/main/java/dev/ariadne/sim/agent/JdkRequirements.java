@@ -3,7 +3,7 @@ package dev.ariadne.sim.agent;
 import java.util.List;
 import java.util.Set;
 
-/** What must have matched: of each line at least one, since releases differ in the signature. */
+/** Checks that the essential rules have matched. Each set lists the signatures that one method has in different releases. */
 final class JdkRequirements {
     private static final List<Set<String>> NEEDED = List.of(
             Set.of("java/lang/Thread.start()V"),
@@ -19,7 +19,7 @@ final class JdkRequirements {
 
     private JdkRequirements() {}
 
-    /** @throws IllegalStateException if there is nothing on this JDK that a hook is for */
+    /** @throws IllegalStateException if this JDK lacks a method that must be intercepted */
     static void check(Rules rules) {
         check(rules, NEEDED);
         check(rules, NetRules.NEEDED);
@@ -29,8 +29,7 @@ final class JdkRequirements {
         for (Set<String> alternatives : needed) {
             if (alternatives.stream().noneMatch(rules.matched::contains)) {
                 throw new IllegalStateException("JDK " + Runtime.version() + " has none of " + alternatives
-                        + ", through which simulated threads would get out of the simulation;"
-                        + " use a JDK that this version of Ariadne knows, such as 17 or 25");
+                        + ", which the simulator must intercept. Use a JDK from 17 to 25.");
             }
         }
     }

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.agent;
 
-/** The rules for threads, time, chance and the process. Signatures that differ between releases stand side by side. */
+/** Collects all rules, and defines those for time and randomness. If a signature differs between releases, each variant has a rule. */
 final class JdkRules {
-    /** Whether {@code hook.Continuations} are there: before, code that holds a monitor could not be left. */
+    /** Whether threads can run as continuations. Earlier JDKs cannot suspend a continuation that holds a monitor. */
     static final boolean HAS_CONTINUATIONS = Runtime.version().feature() >= 24;
 
     private JdkRules() {}
@@ -92,10 +92,10 @@ final class JdkRules {
     }
 
     private static void internals(Rules rules) {
-        // The JVM keeps one table of types for all runs, and a thread of one may wait there for a thread of another.
+        // All runs share the JVM's table of types, so a thread can block there on a thread of another run.
         rules.outside("java/lang/invoke/MethodType.makeImpl(Ljava/lang/Class;[Ljava/lang/Class;Z)"
                 + "Ljava/lang/invoke/MethodType;");
-        // Flight Recorder writes down errors of all threads, with locks of its own.
+        // Flight Recorder records the errors of all threads under its own locks.
         rules.outside(
                 "jdk/jfr/internal/StringPool.addString(Ljava/lang/String;)J",
                 "jdk/jfr/internal/StringPool.addString(Ljava/lang/String;Z)J"); // in later releases

@@ -11,7 +11,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Which methods of a class jump back, and how many locals they have. */
+/** Finds the methods of a class that contain a backward jump, and counts their locals. */
 final class Loops extends ClassVisitor {
     private final Map<String, Integer> locals = new HashMap<>();
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rules for sockets, channels and names. They stand where the JDK calls the operating system, which every way out passes: sockets,
- * channels, their adaptors and selectors are the JDK's own code above that.
+ * The rules for sockets, channels and host names. They intercept the JDK's system calls, so sockets, channels, adaptors and selectors run the
+ * JDK's own code.
  */
 final class NetRules {
     private static final int JDK = Runtime.version().feature();
@@ -15,7 +15,7 @@ final class NetRules {
     /** The dispatcher of files, which older releases also use for pipes. JDK 20 moved its methods into a superclass. */
     private static final String PIPES = JDK >= 20 && JDK < 25 ? "UnixFileDispatcherImpl." : "FileDispatcherImpl.";
 
-    /** What the JDK must have for sockets; see {@link JdkRequirements}. */
+    /** The rules that must match; see {@link JdkRequirements}. */
     static final List<Set<String>> NEEDED = List.of(
             Set.of(CH + "Net.socket(Ljava/net/ProtocolFamily;Z)" + DESCRIPTOR),
             Set.of(
@@ -242,7 +242,7 @@ final class NetRules {
         }
     }
 
-    /** What clients and servers of HTTP have for the whole JVM. */
+    /** Adds the rules for the JVM-wide state of HTTP clients and servers. */
     private static void http(Rules rules) {
         String client = "jdk/internal/net/http/HttpClientImpl";
         rules.read(client + ".ASYNC_POOL", "MachineHooks.asyncPool");

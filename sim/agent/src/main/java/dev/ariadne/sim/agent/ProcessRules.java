@@ -2,7 +2,7 @@ package dev.ariadne.sim.agent;
 
 import java.util.List;
 
-/** The rules for what a process is to its operating system. */
+/** The rules for the operating system's view of a process. */
 final class ProcessRules {
     private ProcessRules() {}
 

@@ -23,7 +23,7 @@ final class ProgramMethod extends CallRewriter {
     private static final Set<String> MAYBE_CONCURRENT =
             Set.of("java/util/Map", "java/util/Set", "java/util/Queue", "java/util/Deque");
 
-    /** After so many turns, a power of two, a loop lets time pass. */
+    /** The number of iterations after which a loop lets simulated time pass. It must be a power of two. */
     private static final int TURNS = 1 << 20;
 
     private final ProgramClass.Context context;
@@ -41,23 +41,23 @@ final class ProgramMethod extends CallRewriter {
     private final ReleaseHandlers releases = new ReleaseHandlers(mv);
 
     /**
-     * Handlers that catch what ends a thread, with where they are entered now: beyond all code of the method, where nothing is caught, so that
-     * it can be passed on.
+     * Maps each handler that could catch {@code Gone} to its new entry point. The entry points follow the method's code, where no handler
+     * applies, so they can rethrow that error.
      */
     private final Map<Label, Label> entries = new LinkedHashMap<>();
 
-    /** What the locals and the stack are at these handlers. */
+    /** The stack map frame at each label that has one. */
     private final Map<Label, Frame> frames = new HashMap<>();
 
-    /** The handlers that begin where the next frame stands. */
+    /** The labels at the position of the next frame. */
     private final List<Label> here = new ArrayList<>();
 
     private record Frame(List<Object> locals, List<Object> stack) {}
 
-    /** The local that counts turns of loops; −1 in a method without any. */
+    /** The local that counts loop iterations, or −1 if the method has no loop. */
     private final int turns;
 
-    /** Where loops begin that were met so far, with where one counts on the way back there, beyond all code of the method. */
+    /** Maps each loop head to the code that counts an iteration before it jumps there. That code follows the method's own code. */
     private final Map<Label, Label> returns = new LinkedHashMap<>();
 
     private final Set<Label> passed = new HashSet<>();
@@ -217,7 +217,7 @@ final class ProgramMethod extends CallRewriter {
                 Opcodes.F_NEW, frame.locals.size(), frame.locals.toArray(), frame.stack.size(), frame.stack.toArray());
     }
 
-    /** Passes on what unwinds a thread of a machine that is gone, and goes on to the handler with anything else. */
+    /** Emits an entry point that rethrows {@code Gone} and passes every other exception to the handler. */
     private void enter(Label handler, Label entry) {
         super.visitLabel(entry);
         Frame frame = frames.get(handler);
@@ -237,7 +237,7 @@ final class ProgramMethod extends CallRewriter {
         super.visitJumpInsn(opcode, turns ? returns.computeIfAbsent(label, any -> new Label()) : label);
     }
 
-    /** Counts a turn, and now and then lets time pass, since a thread may wait in its loop for what another one does. */
+    /** Emits code that counts an iteration and periodically lets time pass, because the loop may be waiting for another thread. */
     private void turn(Label begin, Label entry) {
         super.visitLabel(entry);
         Frame frame = frames.get(begin);

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 
-/** Which classes others name, by their files. */
+/** Finds the references of a class in its class file. */
 public final class References {
     private static final int CLASS = 7;
     private static final int FIELD = 9;
@@ -19,11 +19,11 @@ public final class References {
     private References() {}
 
     /**
-     * Whether a class names another one, or one that it names does, and so on.
+     * Returns whether a class refers to another class, directly or transitively.
      *
-     * @param from the internal name of the first
-     * @param to the internal name of the one that is looked for
-     * @param files the bytes of those classes that are followed, by their internal names; null for the others
+     * @param from the internal name of the class at which the search starts
+     * @param to the internal name of the class to find
+     * @param files returns the class file for an internal name, or null if the search must not follow that class
      */
     public static boolean lead(String from, String to, Function<String, byte @Nullable []> files) {
         Set<String> seen = new HashSet<>(Set.of(from));
@@ -42,7 +42,7 @@ public final class References {
         return false;
     }
 
-    /** Whether a class waits on monitors, or wakes those who do. */
+    /** Whether a class calls {@code wait}, {@code notify} or {@code notifyAll}. */
     static boolean toWaiting(ClassReader reader) {
         char[] buffer = new char[reader.getMaxStringLength()];
         for (int i = 1; i < reader.getItemCount(); i++) {

@@ -10,19 +10,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Which code asks which hook. A method is written {@code java/lang/System.nanoTime()J}, and a hook is a static method of the package
- * {@code hook} that takes the receiver first.
+ * Maps methods and fields of the JDK to hooks. A method is written {@code java/lang/System.nanoTime()J}. A hook is a static method in the
+ * package {@code hook} that takes the receiver first.
  *
- * <p>Rules that the JDK must match are counted, since signatures change between releases and a hook that is missing is a way out of the
- * simulation.
+ * <p>The rules record their matches, because signatures change between releases and a rule that does not match allows a simulation escape.
  */
 final class Rules {
     static final String HOOKS = "dev/ariadne/sim/hook/";
 
-    /** A static method that is called instead, before or after. */
+    /** A static method that is called instead of, before or after the intercepted code. */
     record Hook(String owner, String name) {}
 
-    /** What the test of an {@link Answer} receives. */
+    /** The arguments that the test of an {@link Answer} receives. */
     enum Tested {
         NOTHING,
         RECEIVER,
@@ -32,19 +31,19 @@ final class Rules {
     /** A hook that replaces the body of a method when a second hook, the test, returns true. */
     record Answer(Hook test, Tested tested, Hook hook) {}
 
-    /** Calls that become calls of a hook, wherever they stand. */
+    /** Calls that are replaced by a hook in every rewritten class. */
     final Map<String, Hook> calls = new HashMap<>();
 
-    /** Their methods, without the class, since others are not worth a look at who declares them. */
+    /** The names and descriptors in {@link #calls}. Only for these does the rewriter look up the declaring class. */
     final Set<String> calledMethods = new HashSet<>();
 
-    /** Calls that become calls of a hook within one method or class alone: by that, a space and the call. */
+    /** Calls that are replaced only within one method or class. The key is that method or class, a space, and the call. */
     final Map<String, Hook> callsWithin = new HashMap<>();
 
-    /** Methods of the JDK that are answered by a hook. */
+    /** Methods of the JDK whose body a hook can replace. */
     final Map<String, Answer> answers = new LinkedHashMap<>();
 
-    /** Methods of the JDK that are left out if a hook says so. */
+    /** Methods of the JDK that are skipped if a hook returns true. */
     final Map<String, Hook> leftOut = new LinkedHashMap<>();
 
     /** Methods of the JDK that call a hook first, with their receiver. */
@@ -77,18 +76,18 @@ final class Rules {
     final Set<String> owned = new HashSet<>();
     final Set<String> outside = new HashSet<>();
 
-    /** Classes of the JDK in which calls, reads and monitors are looked at. */
+    /** Classes of the JDK whose calls, field accesses and monitors are rewritten. */
     private final Set<String> searched = new HashSet<>();
 
     private final List<String> waiting = new ArrayList<>();
 
-    /** Prefixes of the same. */
+    /** Prefixes of further such classes. */
     private final List<String> searchedPrefixes = new ArrayList<>();
 
-    /** Prefixes of classes whose native methods lead out of the simulation. */
+    /** Prefixes of classes whose native methods escape from the simulation. */
     private final List<String> ways = new ArrayList<>();
 
-    /** Prefixes, written {@code sun/nio/ch/Net.is}, of those that do not. */
+    /** Prefixes of harmless native methods in those classes, written {@code sun/nio/ch/Net.is}. */
     private final List<String> harmless = new ArrayList<>();
 
     /** Calls that simulated threads must not make. */
@@ -113,13 +112,13 @@ final class Rules {
         callsWithin.put(place + " " + call, hook(hook));
     }
 
-    /** A simulated thread is answered by the hook; anybody else by the method. */
+    /** The hook replaces the method on simulated threads. */
     void answer(String method, String hook) {
         searchOwner(method);
         answers.put(method, new Answer(IS_HERE, Tested.NOTHING, hook(hook)));
     }
 
-    /** Whoever the test says yes to is answered by the hook; the test is given the receiver. */
+    /** The hook replaces the method when the test returns true. The test receives the receiver. */
     void answer(String method, String test, String hook) {
         searchOwner(method);
         answers.put(method, new Answer(hook(test), Tested.RECEIVER, hook(hook)));
@@ -139,7 +138,7 @@ final class Rules {
                         : calls.containsKey(type + "." + called) || calls.containsKey("java/lang/Thread." + called));
     }
 
-    /** The method, which returns nothing, is left out where the hook says so, which is given all that the method is. */
+    /** The method, which must be void, is skipped if the hook returns true. The hook receives the receiver and the arguments. */
     void leaveOut(String method, String hook) {
         searchOwner(method);
         leftOut.put(method, hook(hook));
@@ -196,9 +195,9 @@ final class Rules {
     }
 
     /**
-     * Refuses calls of native methods for which there is no rule.
+     * Rejects calls of native methods that have no rule.
      *
-     * @param ways prefixes of the classes that have them
+     * @param ways prefixes of the classes that declare the methods
      * @param harmless prefixes of classes and methods that are left alone, such as {@code sun/nio/ch/Net.is}
      */
     void refuseNative(List<String> ways, List<String> harmless) {
@@ -206,12 +205,12 @@ final class Rules {
         this.harmless.addAll(harmless);
     }
 
-    /** Refuses one call. */
+    /** Rejects one call. */
     void refuse(String method) {
         refused.add(method);
     }
 
-    /** Whether a method leads out of the simulation if it is native. */
+    /** Whether a method escapes from the simulation if it is native. */
     boolean leadsOut(String type, String method) {
         if (ways.stream().noneMatch(type::startsWith)) {
             return false;
@@ -230,7 +229,7 @@ final class Rules {
         }
     }
 
-    /** Static fields of the JDK of which every machine has its own. */
+    /** Declares static fields of the JDK that each process has its own copy of. */
     void own(String... fields) {
         for (String field : fields) {
             owned.add(field);
@@ -238,7 +237,7 @@ final class Rules {
         }
     }
 
-    /** Methods whose bodies have nothing to do with the simulation, whoever calls them. */
+    /** Declares methods that always run outside the simulation. */
     void outside(String... methods) {
         for (String method : methods) {
             outside.add(method);
@@ -247,8 +246,8 @@ final class Rules {
     }
 
     /**
-     * Classes of the JDK, by prefix, whose monitors are those of one machine alone: because threads wait on them, or because what they guard
-     * is its own.
+     * Declares classes of the JDK, by prefix, whose monitors belong to one machine, either because threads wait on them or because they guard
+     * only that machine's state.
      */
     void waitOnMonitors(String... prefixes) {
         waiting.addAll(List.of(prefixes));
@@ -258,7 +257,7 @@ final class Rules {
         return waiting.stream().anyMatch(className::startsWith);
     }
 
-    /** Whether no thread gives way in synchronized methods of a class, nor does a program lock its objects, so that nobody finds them taken. */
+    /** Whether a class's monitors are never contended, because its synchronized methods never yield and programs do not lock its objects. */
     static boolean givesNoWay(String className) {
         return className.startsWith("java/lang/") && !className.equals("java/lang/StringBuffer");
     }
@@ -276,13 +275,13 @@ final class Rules {
         return false;
     }
 
-    /** Loads the classes that have a rule of their own, as far as this JDK has them, so that what is missing is found at once. */
+    /** Loads the classes that have a rule and exist in this JDK, so that a rule without a match is detected at once. */
     void load() {
         for (String name : searched) {
             try {
                 Class.forName(name.replace('/', '.'), false, null);
             } catch (ClassNotFoundException e) {
-                // another release has it, and JdkRequirements says whether one is needed
+                // the class belongs to another release; JdkRequirements checks for essential ones
             }
         }
     }

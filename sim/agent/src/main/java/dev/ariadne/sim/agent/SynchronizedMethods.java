@@ -8,9 +8,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Turns synchronized methods into ones that have a synchronized block. The JVM enters the monitor of such a method before any code of it
- * runs, so that a thread which finds it taken cannot be held up in the simulation. Once a class is loaded its methods have to stay as they are
- * declared; then they tell when they have been entered and are left.
+ * Turns synchronized methods into methods with a synchronized block. The JVM enters a method's monitor before any of its code runs, so the
+ * simulation could not block a thread there. The methods of a loaded class must keep their modifiers, so they report entry and exit instead.
  */
 final class SynchronizedMethods extends ClassVisitor {
     private final String owner;

@@ -132,7 +132,7 @@ final class ThreadRules {
                         "FailureHooks.reported"));
     }
 
-    /** What the JDK has once made of the number of processors, which decides how often threads look again before they wait. */
+    /** Adds rules for constants that the JDK derives from the number of processors, which determine how long threads spin before they block. */
     private static void processors(Rules rules) {
         String concurrent = "java/util/concurrent/";
         for (String type : List.of("ConcurrentHashMap", "atomic/Striped64", "Phaser", "Exchanger")) {

@@ -4,18 +4,18 @@ import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one real thread wait for another. It parks for real, past all hooks, and what a thread did before it gave the baton is seen by
- * the one that takes it.
+ * Lets one real thread wait for another, bypassing all hooks. The actions of a thread before {@link #give} happen before the return from {@link
+ * #take()}.
  */
 public final class Baton {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     private volatile boolean isGiven;
 
-    /** The object on which whoever takes the baton waits for it; null if it parks. */
+    /** The monitor on which the receiving thread waits, or null if that thread parks. */
     private volatile @Nullable Object awaitedOn;
 
-    /** Waits for real, a tenth of a millisecond at most. */
+    /** Parks the real thread for at most 0.1 ms. */
     public static void rest() {
         UNSAFE.park(false, 100_000L);
     }
@@ -33,7 +33,7 @@ public final class Baton {
         }
     }
 
-    /** Waits until the baton is given. Returns false if a thread that is not simulated is interrupted before, and leaves it so. */
+    /** Waits for the baton. Returns false, and keeps the interrupt status, if a thread that is not simulated is interrupted first. */
     public boolean take() {
         while (!isGiven) {
             Thread thread = Thread.currentThread();
@@ -46,7 +46,7 @@ public final class Baton {
         return true;
     }
 
-    /** Waits until the baton is given. Others can enter a monitor meanwhile that the current thread holds for real. */
+    /** Waits for the baton, and releases a real monitor of the current thread during the wait. */
     public void takeWithout(Object monitor) {
         awaitedOn = monitor;
         while (!isGiven) {
@@ -60,14 +60,14 @@ public final class Baton {
         isGiven = false;
     }
 
-    /** Waits for so many nanoseconds of real time at most. Returns whether the baton was given. */
+    /** Waits for the baton with a timeout in real time. Returns whether the baton was given. */
     public boolean take(long nanos) {
         long end = System.nanoTime() + nanos;
         for (long left = nanos; !isGiven && left > 0; left = end - System.nanoTime()) {
-            UNSAFE.park(false, Math.min(left, 10_000_000L)); // returns at once in a thread that is interrupted
+            UNSAFE.park(false, Math.min(left, 10_000_000L)); // returns at once if the thread is interrupted
         }
         if (!isGiven) {
-            return false; // what is given from now on is for the next time
+            return false; // a baton that arrives now is left for the next call
         }
         isGiven = false;
         return true;

@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** What differs from run to run of a JVM: seeds, salts, and numbers counted for all threads together. */
+/** Replaces the values that differ between runs of a JVM: seeds, salts and JVM-wide counters. */
 public final class ChanceHooks {
     private ChanceHooks() {}
 
-    /** In the place of {@code Random.seedUniquifier}. */
+    /** Replaces {@code Random.seedUniquifier}. */
     public static long seed() {
         Guest guest = Guest.current();
         return guest == null ? 0 : guest.draw();
@@ -108,7 +108,7 @@ public final class ChanceHooks {
         return guest == null ? Math.random() : (guest.draw() >>> 11) * 0x1.0p-53;
     }
 
-    /** Where iteration over the sets and maps of {@code Set.of} and {@code Map.of} begins. */
+    /** Replaces the salt that determines the iteration order of {@code Set.of} and {@code Map.of}. */
     public static long salt(long real) {
         Guest guest = Guest.current();
         return guest == null ? real : guest.salt() >>> 32;

@@ -7,9 +7,9 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import jdk.internal.access.JavaLangAccess;
 
-/** Threads of which the JVM knows nothing, since they are {@linkplain Continuations continuations}: does for them what the JVM does for its own. */
+/** Performs the JVM's lifecycle steps for threads that run as {@linkplain Continuations continuations} and are unknown to the JVM. */
 public final class ContinuationThreads {
-    /** What the JVM has in {@code threadStatus} of a thread that it has started, and of one that has ended. */
+    /** The JVM's values of {@code threadStatus} for a started thread and for a terminated thread. */
     private static final int STARTED = 5;
 
     private static final int ENDED = 2;
@@ -38,7 +38,7 @@ public final class ContinuationThreads {
 
     private ContinuationThreads() {}
 
-    /** In the place of the JVM's own start. */
+    /** Replaces the native start of a thread. */
     public static void start(Thread thread) {
         Guest guest = Guest.of(thread);
         if (guest != null && guest.isCarried()) {
@@ -52,7 +52,7 @@ public final class ContinuationThreads {
         }
     }
 
-    /** All that a thread does, on it. */
+    /** Runs a thread from start to exit. Must be called on that thread. */
     @SuppressWarnings("DoNotCall") // it is the current thread
     public static void live(Thread thread) throws Throwable {
         try {
@@ -73,7 +73,7 @@ public final class ContinuationThreads {
         Guest.UNSAFE.putIntVolatile(holder, STATUS, status);
     }
 
-    /** The thread that has the values of the current one, for those that the JDK keeps for each real thread. */
+    /** Returns the thread that stores the current thread's carrier-local values. */
     public static Thread carrier() {
         Thread current = Thread.currentThread();
         return Guest.of(current) == null ? Continuations.carrier() : current;

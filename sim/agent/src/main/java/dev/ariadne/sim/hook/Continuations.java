@@ -7,14 +7,14 @@ import java.lang.invoke.MethodType;
 import java.util.Arrays;
 
 /**
- * Code that can be left where it stands, and gone on with on another real thread: what virtual threads of the JDK are made of. To change to
- * other code so costs a small part of what it takes to have one real thread wait for another.
+ * Gives access to the JDK's continuations, on which virtual threads are built. A continuation can be suspended and later resumed on another real
+ * thread, which is much cheaper than a switch between real threads.
  */
 public final class Continuations {
-    /** Before it, code that holds a monitor cannot be left. */
+    /** The first JDK release that can suspend a continuation that holds a monitor. */
     private static final int FIRST_RELEASE = 24;
 
-    /** The class of the JDK, which stands in stack traces. */
+    /** The name of the JDK's class, as it appears in stack traces. */
     public static final String TYPE = "jdk.internal.vm.Continuation";
 
     private Continuations() {}
@@ -52,7 +52,7 @@ public final class Continuations {
         }
     }
 
-    /** Whether this JDK has what it takes. */
+    /** Whether this JDK has suitable continuations. */
     public static boolean areThere() {
         return Runtime.version().feature() >= FIRST_RELEASE;
     }
@@ -66,9 +66,9 @@ public final class Continuations {
     }
 
     /**
-     * Runs code on a real thread until it is left or over. Code that asks for the current thread gets another one meanwhile.
+     * Runs a continuation until it is suspended or ends. Meanwhile, {@code Thread.currentThread()} returns the simulated thread.
      *
-     * <p>Nothing here may ask for it: compiled code takes it for one that never changes.
+     * <p>This method must not read the current thread, because compiled code assumes that it never changes.
      */
     public static void run(Object continuation, Thread carrier, Thread shown) {
         try {
@@ -80,7 +80,7 @@ public final class Continuations {
         }
     }
 
-    /** Leaves the code that calls this. Returns true once it is gone on with, and false at once if native code keeps it on its thread. */
+    /** Suspends the calling continuation. Returns true after it has been resumed, or false at once if a native frame pins it. */
     public static boolean leave() {
         try {
             return (boolean) Jdk.LEAVE.invokeExact();
@@ -91,7 +91,7 @@ public final class Continuations {
         }
     }
 
-    /** Where code was left. */
+    /** Returns the stack of a suspended continuation. */
     public static StackTraceElement[] stack(Object continuation) {
         try {
             StackTraceElement[] all = (StackTraceElement[]) Jdk.STACK.invokeExact(continuation);
@@ -105,7 +105,7 @@ public final class Continuations {
         }
     }
 
-    /** The part of a real thread's stack that belongs to the code which it runs for another one. */
+    /** Returns the part of a carrier's stack that belongs to its continuation. */
     public static StackTraceElement[] above(StackTraceElement[] stack) {
         int to = 0;
         while (to < stack.length && !stack[to].getClassName().equals(TYPE)) {
@@ -114,7 +114,7 @@ public final class Continuations {
         return Arrays.copyOf(stack, to);
     }
 
-    /** The real thread, whichever one is shown. */
+    /** Returns the real thread on which the caller runs. */
     public static Thread carrier() {
         if (!areThere()) {
             return Thread.currentThread();

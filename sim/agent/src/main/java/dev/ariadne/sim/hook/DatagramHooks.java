@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Datagrams, where the JDK calls the operating system. Addresses lie in memory as Linux has them. */
+/** Replaces the JDK's system calls for datagrams. Addresses have the memory layout of Linux. */
 public final class DatagramHooks {
     private static final String CHANNEL = "sun.nio.ch.DatagramChannelImpl";
     private static final MethodHandle RECEIVE = Native.of(
@@ -52,7 +52,7 @@ public final class DatagramHooks {
         }
     }
 
-    /** Of a datagram that is too long, the rest is lost. */
+    /** Copies a datagram to native memory, and discards the part that does not fit into the buffer. */
     private static int put(DatagramPacket packet, long address, int length) {
         int count = Math.min(packet.getLength(), length);
         Memory.write(address, packet.getData(), 0, count);
@@ -97,7 +97,7 @@ public final class DatagramHooks {
         }
     }
 
-    // Of a socket that is connected.
+    // Connected sockets.
 
     public static int read(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
         Guest guest = Descriptors.enter();

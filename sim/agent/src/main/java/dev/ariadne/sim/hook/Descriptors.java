@@ -3,7 +3,7 @@ package dev.ariadne.sim.hook;
 import java.io.FileDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers in the JDK's descriptors, and the way from a call on them into the simulation. */
+/** Accesses the numbers in file descriptors, and enters the simulator for calls on them. */
 final class Descriptors {
     private static final long NUMBER = offset();
 
@@ -31,7 +31,7 @@ final class Descriptors {
         return descriptor;
     }
 
-    /** The guest that calls, inside of the simulation from now on; null on other threads. */
+    /** Returns the calling guest and marks it as running simulator code. Returns null on other threads. */
     static @Nullable Guest enterOr() {
         Guest guest = Guest.current();
         if (guest != null) {
@@ -40,7 +40,7 @@ final class Descriptors {
         return guest;
     }
 
-    /** The same where a hook is only ever called by guests. */
+    /** Does the same for hooks that only guests call. */
     static Guest enter() {
         Guest guest = enterOr();
         if (guest == null) {

@@ -17,21 +17,21 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a machine, as the JDK asks for them. */
+/** The file operations of a machine, as the JDK's hooks need them. */
 public abstract class FileCalls {
-    /** Whether a path is real and may be read, as those of the JDK and of the program's own classes. */
+    /** Whether a path is a readable real file, such as one of the JDK or the program's class path. */
     public abstract boolean isOutside(String path);
 
-    // Open files, each of which has a number that no real one ever has.
+    // Open files. Their numbers never collide with real descriptors.
 
     public abstract int openInput(String path) throws FileNotFoundException;
 
     public abstract int openOutput(String path, boolean appends) throws FileNotFoundException;
 
-    /** @param mode one of those of {@code RandomAccessFile} */
+    /** @param mode a mode of {@code RandomAccessFile} */
     public abstract int openRandom(String path, String mode) throws FileNotFoundException;
 
-    /** The file that has a number, or the standard stream; null if it is no file of the machine. */
+    /** Returns the open file or standard stream with a number, or null. */
     public abstract @Nullable FileHandle handle(int number);
 
     /** Wraps the channel of a stream on a real file, so that it can be used together with simulated channels. */
@@ -39,7 +39,7 @@ public abstract class FileCalls {
 
     public abstract void close(int number) throws IOException;
 
-    // What java.io.File does, by the names that its own operating system's calls have there.
+    // Operations of java.io.File, named as in the JDK's FileSystem class.
 
     public abstract int getBooleanAttributes(File file);
 
@@ -72,7 +72,7 @@ public abstract class FileCalls {
 
     public abstract void deleteOnExit(File file);
 
-    // What java.nio.file does.
+    // Operations of java.nio.file.
 
     public abstract FileSystemProvider provider();
 

@@ -16,14 +16,14 @@ public interface FileHandle {
     /** Writes all of the bytes. */
     void write(byte[] from, int offset, int length) throws IOException;
 
-    /** How many bytes there are from the position on. */
+    /** Returns the number of bytes after the current position. */
     int available() throws IOException;
 
     long position() throws IOException;
 
     void seek(long position) throws IOException;
 
-    /** Moves the position, beyond the end if need be. Returns by how much. */
+    /** Moves the position, possibly beyond the end of the file, and returns the distance. */
     long skip(long count) throws IOException;
 
     long length() throws IOException;
@@ -32,7 +32,7 @@ public interface FileHandle {
 
     void sync() throws IOException;
 
-    /** The channel of the file, the same one each time. */
+    /** Returns the channel of the file. Every call returns the same object. */
     FileChannel channel();
 
     void close() throws IOException;

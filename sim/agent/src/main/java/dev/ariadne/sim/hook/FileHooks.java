@@ -49,7 +49,7 @@ public final class FileHooks {
         return Guest.isHere() && ((String) Guest.UNSAFE.getReference(file, PATH)).indexOf(0) < 0;
     }
 
-    // Looking.
+    // Queries.
 
     private static boolean has(File file, int attribute) {
         return (files().getBooleanAttributes(file) & attribute) != 0;
@@ -115,7 +115,7 @@ public final class FileHooks {
         return files().absolute(Path.of(file.getPath())).toString();
     }
 
-    // Changing.
+    // Changes.
 
     public static boolean createNewFile(File file) throws IOException {
         return files().createFileExclusively(file);
@@ -165,7 +165,7 @@ public final class FileHooks {
         return files().createTemporary(prefix, suffix, directory);
     }
 
-    // The default file system, whose own types come as objects.
+    // The default file system. Its internal types are passed as Object.
 
     public static FileSystemProvider provider(Object fileSystem) {
         return files().provider();
@@ -183,7 +183,7 @@ public final class FileHooks {
         return FileTime.fromMillis(files().installedMillis());
     }
 
-    /** After a buffer was forced, which does nothing by itself unless it is mapped for real. */
+    /** Syncs a simulated mapping after the JDK has forced its buffer. */
     public static void force(MappedByteBuffer buffer) {
         Guest guest = Guest.current();
         if (guest != null) {

@@ -1,8 +1,7 @@
 package dev.ariadne.sim.hook;
 
 /**
- * Unwinds a thread of a machine that is no more. Every hook throws it to such a thread, and every handler of the program passes it on,
- * so that nothing the program does after its end has an effect.
+ * Unwinds a thread whose process has ended. Hooks throw it and the program's handlers rethrow it, so a killed program has no further effects.
  */
 public final class Gone extends Error {
     private static final long serialVersionUID = 1;

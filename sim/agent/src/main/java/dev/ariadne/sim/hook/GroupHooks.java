@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Groups of asynchronous channels. The JDK has one for all that name none; here each machine has its own. */
+/** Gives each process its own default group of asynchronous channels. */
 public final class GroupHooks {
     private GroupHooks() {}
 

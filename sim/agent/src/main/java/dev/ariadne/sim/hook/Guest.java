@@ -12,23 +12,23 @@ import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated thread, as instrumented code meets it. It hangs on its {@link Thread}, in the field of the lock that the JDK takes for
- * interrupts, so that one look tells whether a thread is simulated.
+ * The interface between instrumented code and a simulated thread. The guest replaces the interrupt lock in a field of its {@link Thread}, so one
+ * read shows whether a thread is simulated.
  */
 public abstract class Guest {
     static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long LOCK = lockOffset();
     private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
 
-    /** Set while the simulation's own code runs on this thread: then hooks leave calls alone. */
+    /** Set while simulator code runs on this thread. Hooks then have no effect. */
     public boolean inside;
 
-    /** How many pieces of such code are under way on this thread, and whether the simulation's own code was when the first began. */
+    /** The nesting depth of {@link #beginOutside}. The next field saves {@link #inside} at the outermost call. */
     private int outside;
 
     private boolean wasInside;
 
-    /** What monitors of the JDK lock in the place of objects that are locked in the simulation. */
+    /** The object that the JVM locks instead of a monitor that the JDK waits on. */
     final Object standIn = new Object();
 
     /** The {@code java.util.concurrent} locks that this thread owns, maintained by the management hooks. */
@@ -44,7 +44,7 @@ public abstract class Guest {
         throw new IllegalStateException("java.lang.Thread has no lock for interrupts on JDK " + Runtime.version());
     }
 
-    /** Makes this guest the one behind a thread. */
+    /** Attaches this guest to a thread. */
     public final void settle(Thread thread) {
         if (!ThreadHooks.isNumbered(thread)) {
             ThreadHooks.number(thread, 1 + next(Series.THREAD_ID));
@@ -56,19 +56,19 @@ public abstract class Guest {
         UNSAFE.putReferenceVolatile(thread, LOCK, this);
     }
 
-    /** The guest behind a thread; null if it is not simulated. */
+    /** Returns the guest of a thread, or null if the thread is not simulated. */
     public static @Nullable Guest of(Thread thread) {
         return UNSAFE.getReference(Objects.requireNonNull(thread), LOCK) instanceof Guest guest ? guest : null;
     }
 
-    /** The guest whose code is running; null on other threads, and while the simulation's own code runs on its thread. */
+    /** Returns the current guest. The result is null on other threads, and while simulator code runs. */
     public static @Nullable Guest current() {
         return UNSAFE.getReference(Thread.currentThread(), LOCK) instanceof Guest guest && !guest.inside ? guest : null;
     }
 
     /**
-     * Before code of the JDK that has nothing to do with the simulation, such as a static initialiser: what it sets up is there for the whole
-     * JVM, whichever run happens to need it first.
+     * Disables the hooks for JDK code that is not part of the simulation, such as a static initializer. The results of such code are shared by
+     * the whole JVM, so they must not depend on the run that triggers it.
      */
     public static void beginOutside() {
         Guest guest = of(Thread.currentThread());
@@ -97,28 +97,28 @@ public abstract class Guest {
 
     // Threads.
 
-    /** Hears that this guest starts a thread, which then begins in {@link #begin}. */
+    /** Reports that this guest starts a thread, which then calls {@link #begin}. */
     public abstract void starts(Thread thread);
 
     /** Adds a parked real thread to this process. The thread then calls {@link #begin}; see {@link TestThreads}. */
     public abstract void adopt(Thread thread);
 
-    /** Waits on the new thread itself until it may run. */
+    /** Blocks the new thread until its first turn. */
     public abstract void begin();
 
-    /** Hears on the thread itself that its code is over, and that only the JDK tidies up after it. */
+    /** Reports, on the thread itself, that its code has returned and only the JDK's cleanup remains. */
     public abstract void ending();
 
-    /** Hears on the thread itself that it has ended. */
+    /** Reports, on the thread itself, that it has ended. */
     public abstract void end();
 
-    /** Hears what the thread did not catch. Returns whether the program's own handlers are to hear of it. */
+    /** Reports an uncaught exception. Returns whether the program's own handlers should receive it. */
     public abstract boolean uncaught(Throwable thrown);
 
-    /** Whether no thread of the JVM is behind it, but a {@linkplain Continuations continuation}. */
+    /** Whether this thread runs as a {@linkplain Continuations continuation} instead of a JVM thread. */
     public abstract boolean isCarried();
 
-    /** Where it is. */
+    /** Returns the current stack of this thread. */
     public abstract StackTraceElement[] stackTrace();
 
     public abstract boolean isAlive();
@@ -133,7 +133,7 @@ public abstract class Guest {
 
     public abstract void join(Guest other, long nanos) throws InterruptedException;
 
-    /** @param nanos how long at most; 0 for ever */
+    /** @param nanos the timeout, or 0 for none */
     public abstract void park(long nanos);
 
     /** Parks until a time of the wall clock. */
@@ -145,10 +145,10 @@ public abstract class Guest {
 
     public abstract void yieldNow();
 
-    /** A place at which another thread may be chosen to go on. */
+    /** Marks a scheduling point, at which another thread may be chosen to run. */
     public abstract void point();
 
-    /** Hears that a loop has gone round so often that time must have passed. */
+    /** Reports that a loop has run so long that simulated time must pass. */
     public abstract void turns();
 
     public abstract void interrupt();
@@ -163,51 +163,51 @@ public abstract class Guest {
 
     public abstract void leave(Object monitor);
 
-    /** Enters a monitor of the JDK, for which threads of all machines may meet. */
+    /** Enters a monitor of the JDK, which the threads of all machines can contend for. */
     public abstract void enterShared(Object monitor);
 
-    /** Hears that the JVM has entered such a monitor for the current thread, which was not asked whether it may. */
+    /** Reports that the JVM has entered such a monitor for the current thread without consulting the scheduler. */
     public abstract void entered(Object monitor);
 
     public abstract void leaveShared(Object monitor);
 
     public abstract boolean holds(Object monitor);
 
-    /** @param nanos how long at most; 0 for ever */
+    /** @param nanos the timeout, or 0 for none */
     public abstract void await(Object monitor, long nanos) throws InterruptedException;
 
     public abstract void notify(Object monitor, boolean all);
 
-    // Time and chance.
+    // Time and randomness.
 
     public abstract long nanoTime();
 
     /** The wall clock, in nanoseconds since the epoch. */
     public abstract long epochNanos();
 
-    /** The next value that this thread draws. */
+    /** Returns the next random value of this thread. */
     public abstract long draw();
 
-    /** The next identity hash for objects of a kind, which has a hash itself. */
+    /** Returns the next identity hash for the class whose name has the given hash. */
     public abstract int drawHash(int kind);
 
-    /** A value that is the same in all of the run. */
+    /** Returns a random value that is constant during the run. */
     public abstract long salt();
 
     // The machine.
 
-    /** The next number of a series of the machine, from 0 on, such as those that end up in names of threads. */
+    /** Increments a counter of the process, such as the one for thread names, and returns its previous value. */
     public abstract int next(Series series);
 
     public abstract int processors();
 
-    /** The number of the process. */
+    /** Returns the process ID. */
     public abstract long processId();
 
-    /** Where a task goes that names no executor. */
+    /** Returns the common pool of the process. */
     public abstract ForkJoinPool commonPool();
 
-    /** Where a task waits that is to be done later. */
+    /** Returns the scheduler for the delays of {@code CompletableFuture}. */
     public abstract ScheduledThreadPoolExecutor delayer();
 
     /** Ends the machine's process. Never returns. */
@@ -243,20 +243,20 @@ public abstract class Guest {
     /** The machine's files. */
     public abstract FileCalls files();
 
-    /** What the machine has in static fields of the JDK of which each has its own. */
+    /** Returns the process's copies of the JDK's static state. */
     public abstract Map<String, @Nullable Object> statics();
 
-    /** The management beans of the machine, of which {@code java.management} knows the type. */
+    /** Returns the platform {@code MBeanServer}. Its type is in {@code java.management}, which this class must not load. */
     public abstract Object beans();
 
-    /** What the machine has in the place of the JVM's own object. */
+    /** Returns the system properties of the process. */
     public abstract Properties properties();
 
     public abstract void properties(@Nullable Properties replaced);
 
     public abstract Map<String, String> environment();
 
-    /** Standard output, or that for errors. */
+    /** Returns standard output or standard error. */
     public abstract PrintStream output(boolean isError);
 
     public abstract void output(boolean isError, PrintStream replaced);
@@ -320,7 +320,7 @@ public abstract class Guest {
     /** Returns the wall-clock time at which the process started. */
     public abstract long startEpochMillis();
 
-    /** The numbers that the JDK counts for all threads together. */
+    /** The JVM-wide counters of the JDK that each process has its own copy of. */
     public enum Series {
         THREAD_ID,
         THREAD_NAME,

@@ -3,14 +3,16 @@ package dev.ariadne.sim.hook;
 import java.lang.constant.Constable;
 import java.lang.invoke.MethodType;
 import java.nio.charset.Charset;
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identity hashes out of the seed, written into the header of an object before the JVM draws one. Whoever asks for it later, in or out of
- * the simulation, finds the same.
+ * Derives identity hashes from the seed, and writes them into object headers before the JVM generates its own. All later callers, simulated or
+ * not, see the same hash.
  */
 public final class HashHooks {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -49,6 +51,14 @@ public final class HashHooks {
         }
     };
 
+    static {
+        // Otherwise the first run that uses a null key would draw this hash, and later runs would not.
+        for (Class<?> map : new Class<?>[] {WeakHashMap.class, IdentityHashMap.class}) {
+            UNSAFE.ensureClassInitialized(map);
+            settle(UNSAFE.getReference(map, UNSAFE.objectFieldOffset(map, "NULL_KEY")), "null key");
+        }
+    }
+
     private HashHooks() {}
 
     /** Uses a method handle because reflection would load the parameter types of all methods. */
@@ -69,7 +79,7 @@ public final class HashHooks {
         return type.isHidden() && type.getDeclaredFields().length == 0;
     }
 
-    /** Where in the header of an object the hash stands; found by looking. */
+    /** Finds the position of the hash in an object header by experiment. */
     private static int shift() {
         for (int tries = 0; tries < 8; tries++) {
             Object object = new Object();
@@ -151,14 +161,14 @@ public final class HashHooks {
     }
 
     /**
-     * Gives an object that is there once for all runs the hash of a name, if it has none. The JDK keeps such in sets of its own, which
-     * simulated threads search as well as others.
+     * Gives an object that all runs share the hash of a name, unless it already has a hash. The JDK keeps such objects in hash tables that both
+     * simulated and real threads search.
      */
     static void settle(Object object, String name) {
         write(object, name.hashCode());
     }
 
-    /** Gives a new class the hash of its name, before anybody can ask for another one. */
+    /** Gives a new class the hash of its name, before any code can request its hash. */
     public static void settle(Class<?> type) {
         settle(type, Names.stable(type.getName()));
     }

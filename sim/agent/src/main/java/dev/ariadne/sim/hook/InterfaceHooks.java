@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Network interfaces: one to the machine itself, and one to all others. */
+/** Provides the network interfaces of a machine: a loopback interface, and one that reaches all other machines. */
 public final class InterfaceHooks {
     private static final String LOOPBACK = "lo";
 
@@ -138,7 +138,7 @@ public final class InterfaceHooks {
         return !isLoopback(of);
     }
 
-    /** One that is given locally, with the address in it. */
+    /** Returns a locally administered MAC address that contains the IP address. */
     public static byte @Nullable [] getHardwareAddress(NetworkInterface of) {
         if (isLoopback(of)) {
             return null;

@@ -10,7 +10,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
-/** The machine and the process that a program believes to run in. */
+/** Provides the program's view of its machine and process. */
 public final class MachineHooks {
     private MachineHooks() {}
 
@@ -19,7 +19,7 @@ public final class MachineHooks {
         return guest == null ? runtime.availableProcessors() : guest.processors();
     }
 
-    // Memory is told as it would be of a machine that is never short of it.
+    // The reported memory is that of a machine that never runs out.
 
     private static final long MEMORY_BYTES = 1L << 30;
 
@@ -61,7 +61,7 @@ public final class MachineHooks {
         return guest != null && guest.removeShutdownHook(hook);
     }
 
-    // Executors that the JDK has once for all.
+    // The JDK's shared executors.
 
     public static @Nullable ForkJoinPool commonPool() {
         Guest guest = Guest.current();
@@ -88,7 +88,7 @@ public final class MachineHooks {
         return guest == null ? real : guest.processors();
     }
 
-    /** Before a call that leaves the simulation, and for which it has nothing. */
+    /** Called before a call that the simulator does not support. */
     public static void refuse(String call) {
         Guest guest = Guest.current();
         if (guest != null) {
@@ -96,13 +96,13 @@ public final class MachineHooks {
         }
     }
 
-    /** An {@code MBeanServer}, whose type not every hook can know. */
+    /** Returns the platform {@code MBeanServer}, whose type hooks must not name. */
     public static @Nullable Object beans() {
         Guest guest = Guest.current();
         return guest == null ? null : guest.beans();
     }
 
-    // What java.lang.System has.
+    // The state of java.lang.System.
 
     public static Properties properties(Properties real) {
         Guest guest = Guest.current();
@@ -182,7 +182,7 @@ public final class MachineHooks {
         }
     }
 
-    /** At the beginning of a handler that catches more than what the program throws itself. */
+    /** Called at the start of each handler that could catch {@link Gone}. */
     public static void caught(Throwable thrown) {
         if (thrown instanceof Gone gone) {
             throw gone;

@@ -2,13 +2,13 @@ package dev.ariadne.sim.hook;
 
 import jdk.internal.misc.Unsafe;
 
-/** Memory outside of the heap, in which the JDK hands bytes to the operating system. */
+/** Accesses the native memory in which the JDK passes bytes to the operating system. */
 final class Memory {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     private static final int WORD = UNSAFE.addressSize();
 
-    /** Where the bytes of an array begin. */
+    /** The offset of the first element of a byte array. */
     private static final long BYTES = arrayOffset();
 
     private Memory() {}
@@ -88,7 +88,7 @@ final class Memory {
         }
     }
 
-    /** Returns how many bytes found room. */
+    /** Returns the number of bytes that fit. */
     static int scatter(long vector, int count, byte[] bytes) {
         int done = 0;
         for (int i = 0; i < count && done < bytes.length; i++) {

@@ -235,15 +235,20 @@ public final class MemoryBeans {
         }
     }
 
-    /** The manager of a pool outside the heap. */
-    public static final class Manager extends PlatformBean implements MemoryManagerMXBean {
+    /** The manager of some pools. */
+    public static class Manager extends PlatformBean implements MemoryManagerMXBean {
         private final String name;
-        private final String pool;
+        private final String[] pools;
 
+        /** Creates the manager of a pool outside the heap. */
         Manager(Guest guest, String name, String pool) {
-            super(guest, MemoryManagerMXBean.class, "java.lang:type=MemoryManager,name=" + name);
+            this(guest, MemoryManagerMXBean.class, "MemoryManager", name, pool);
+        }
+
+        private Manager(Guest guest, Class<? extends MemoryManagerMXBean> api, String type, String name, String... pools) {
+            super(guest, api, "java.lang:type=" + type + ",name=" + name);
             this.name = name;
-            this.pool = pool;
+            this.pools = pools;
         }
 
         @Override
@@ -258,39 +263,22 @@ public final class MemoryBeans {
 
         @Override
         public String[] getMemoryPoolNames() {
-            return new String[] {pool};
+            return pools.clone();
         }
     }
 
     /** A collector, whose collections take no time. */
-    public static final class Collector extends PlatformBean implements GarbageCollectorMXBean {
+    public static final class Collector extends Manager implements GarbageCollectorMXBean {
         private final Heap heap;
-        private final String name;
 
         Collector(Guest guest, Heap heap, String name) {
-            super(guest, GarbageCollectorMXBean.class, "java.lang:type=GarbageCollector,name=" + name);
+            super(guest, GarbageCollectorMXBean.class, "GarbageCollector", name, EDEN, SURVIVOR, OLD);
             this.heap = heap;
-            this.name = name;
-        }
-
-        @Override
-        public String getName() {
-            return name;
-        }
-
-        @Override
-        public boolean isValid() {
-            return true;
-        }
-
-        @Override
-        public String[] getMemoryPoolNames() {
-            return new String[] {EDEN, SURVIVOR, OLD};
         }
 
         @Override
         public long getCollectionCount() {
-            return name.equals(OLD_COLLECTOR) ? heap.fullCollections : heap.minorCollections;
+            return getName().equals(OLD_COLLECTOR) ? heap.fullCollections : heap.minorCollections;
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.hook;
 
-/** Monitors. Those of programs are the simulation's alone; those of the JDK are both. */
+/** Simulates monitors. A program's monitors exist only in the simulation, whereas the JVM also locks those of the JDK. */
 public final class MonitorHooks {
     private MonitorHooks() {}
 
@@ -21,7 +21,7 @@ public final class MonitorHooks {
         }
     }
 
-    /** Before a block of the JDK locks for real, as against other simulations and whoever is in none. */
+    /** Called before the JDK enters a real monitor, which also excludes other runs and threads that are not simulated. */
     public static void enterJdk(Object monitor) {
         Guest guest = Guest.current();
         if (guest != null && monitor != null) {
@@ -29,7 +29,7 @@ public final class MonitorHooks {
         }
     }
 
-    /** At the beginning of a synchronized method of the JDK that the JVM itself locks. */
+    /** Called at the start of a synchronized JDK method whose monitor the JVM has already entered. */
     public static void entered(Object monitor) {
         Guest guest = Guest.current();
         if (guest != null) {
@@ -44,7 +44,7 @@ public final class MonitorHooks {
         }
     }
 
-    /** What a block of the JDK locks instead where a thread may wait on the monitor. */
+    /** Enters a monitor that the JDK may wait on, and returns the object that the JVM must lock instead. */
     public static Object enterStandIn(Object monitor) {
         Guest guest = Guest.current();
         if (guest == null || monitor == null) {
@@ -68,7 +68,7 @@ public final class MonitorHooks {
         return guest == null ? Thread.holdsLock(monitor) : guest.holds(monitor);
     }
 
-    // Who is not simulated gets the very method that was called: others call it in turn.
+    // A real thread must call the original overload, because the overloads call each other.
 
     @SuppressWarnings("WaitNotInLoop") // the loop is the program's
     public static void wait(Object monitor) throws InterruptedException {

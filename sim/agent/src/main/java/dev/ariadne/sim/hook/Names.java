@@ -2,12 +2,12 @@ package dev.ariadne.sim.hook;
 
 import java.util.Objects;
 
-/** Names of classes that are made while a program runs. The JVM gives them an address and a count of what was made before. */
+/** Stabilizes the names of generated classes, in which the JVM includes an address and a counter. */
 public final class Names {
     private static final long NAME = offset(Class.class, "name");
     private static final long METHOD = offset(StackTraceElement.class, "methodName");
 
-    /** Begins the names of the methods that programs are given in the place of their static initialisers. */
+    /** The prefix of the generated methods that replace the static initializers of a program. */
     private static final String INITIALIZER = "$ariadne$";
 
     private Names() {}
@@ -20,7 +20,7 @@ public final class Names {
         }
     }
 
-    /** Once an element of a stack trace is filled in: a static initialiser has the name that programs look for. */
+    /** Renames such a method to {@code <clinit>} in a new stack trace element, because programs look for that name. */
     public static void settle(StackTraceElement element) {
         if (element.getMethodName().startsWith(INITIALIZER)) {
             Guest.UNSAFE.putReference(element, METHOD, "<clinit>");
@@ -34,7 +34,7 @@ public final class Names {
         return end < 0 ? name : name.substring(0, end);
     }
 
-    /** In the place of {@code Class.getName}, for hidden classes that a simulated thread asks for their name. */
+    /** Returns whether {@link #getName} must replace {@code Class.getName}. */
     public static boolean isHidden(Class<?> type) {
         return type.isHidden() && Guest.isHere();
     }

@@ -5,11 +5,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
-/** The JDK's own native methods, to which a hook leaves threads that are not simulated. */
+/** Finds the JDK's native methods, which hooks call for threads that are not simulated. */
 final class Native {
     private Native() {}
 
-    /** A static method; null if this JDK has none of that kind. */
+    /** Returns a static method, or null if this JDK does not have it. */
     static @Nullable MethodHandle find(String type, String method, Class<?> result, Class<?>... parameters) {
         try {
             Class<?> owner = Class.forName(type, false, null);
@@ -22,7 +22,7 @@ final class Native {
         }
     }
 
-    /** The same where every JDK that is supported has it. */
+    /** Returns a static method that every supported JDK has. */
     static MethodHandle of(String type, String method, Class<?> result, Class<?>... parameters) {
         MethodHandle found = find(type, method, result, parameters);
         if (found == null) {

@@ -10,17 +10,17 @@ import java.nio.channels.AsynchronousChannelGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the JDK asks its operating system for to make sockets, channels and selectors. They have descriptors, which no real file ever
- * has. Only polls, blocking writes, lingering closes and pings wait.
+ * The system calls that the JDK uses for sockets, channels and selectors. Their descriptors never collide with real ones. Only polls, blocking
+ * writes, lingering closes and pings wait.
  */
 public abstract class NetCalls {
-    /** In the place of a number of bytes at the end of a stream. */
+    /** The byte count that means the end of a stream. */
     public static final int END = -1;
 
-    /** In the place of a number or a descriptor where there is none at present. */
+    /** The byte count or descriptor that means that the call would block. */
     public static final int UNAVAILABLE = -2;
 
-    /** Serves the asynchronous channels that are opened without a group; made when the first is. */
+    /** The default group of asynchronous channels, which is created on first use. */
     @Nullable
     AsynchronousChannelGroup group;
 
@@ -31,7 +31,7 @@ public abstract class NetCalls {
     public static final int ERROR = 8;
     public static final int HANG_UP = 16;
 
-    /** With {@link #watch}: tell of it once. */
+    /** Makes {@link #watch} report a descriptor only once. */
     public static final int ONCE = 1 << 30;
 
     // Indexes of the network interfaces.
@@ -56,7 +56,7 @@ public abstract class NetCalls {
 
     // Sockets.
 
-    /** Makes a socket for TCP, or else for UDP. */
+    /** Creates a TCP or UDP socket. */
     public abstract int socket(boolean isStream);
 
     /** Creates a TCP or UDP socket. An IPv6 socket also handles IPv4 traffic. */
@@ -68,7 +68,7 @@ public abstract class NetCalls {
 
     public abstract void listen(int socket, int backlog) throws IOException;
 
-    /** Begins to connect. Returns whether that is done already. */
+    /** Starts to connect, and returns whether the connection is already established. */
     public abstract boolean connect(int socket, InetAddress address, int port) throws IOException;
 
     /** Whether the socket is connected. Throws if that failed. */
@@ -89,10 +89,10 @@ public abstract class NetCalls {
 
     // Datagrams.
 
-    /** The next datagram, or null if there is none at present. */
+    /** Returns the next datagram, or null if none has arrived. */
     public abstract @Nullable DatagramPacket receive(int socket) throws IOException;
 
-    /** @param to null for who the socket is connected to */
+    /** @param to the destination, or null for the connected peer */
     public abstract void send(int socket, byte[] data, @Nullable InetSocketAddress to) throws IOException;
 
     public abstract void disconnect(int socket) throws IOException;
@@ -123,12 +123,12 @@ public abstract class NetCalls {
     /** Returns the path of a socket or of its peer, which is empty if that socket is unnamed. */
     public abstract String unixPath(int socket, boolean ofPeer);
 
-    // Streams: of connections, of pipes and of bytes that only wake somebody.
+    // Streams: connections, pipes and wake-up descriptors.
 
-    /** What can be read, at most so much; nothing at the end, and null if there is nothing yet. */
+    /** Reads up to the given number of bytes. Returns an empty array at the end of the stream, and null if the call would block. */
     public abstract byte @Nullable [] read(int descriptor, int most) throws IOException;
 
-    /** Returns how many bytes were taken, which may be none. */
+    /** Returns the number of bytes written, which may be 0. */
     public abstract int write(int descriptor, byte[] data) throws IOException;
 
     /** Writes and returns the number of bytes written. A blocking descriptor writes all bytes unless it fails or is closed. */
@@ -137,56 +137,56 @@ public abstract class NetCalls {
     /** Sends one byte of urgent data. Returns false if the socket is non-blocking and its buffer is full. */
     public abstract boolean writeUrgent(int socket, byte value) throws IOException;
 
-    /** How much can be read at once. */
+    /** Returns the number of bytes that can be read without blocking. */
     public abstract int available(int descriptor);
 
-    /** Wakes whoever waits for a descriptor that is about to be closed, and has him find the end. */
+    /** Wakes the threads that wait for a descriptor that is about to be closed. They see the end of the stream. */
     public abstract void release(int descriptor);
 
     public abstract void close(int descriptor) throws IOException;
 
-    /** Makes a pipe. Returns the descriptor to read from in the upper half, and that to write to in the lower. */
+    /** Creates a pipe. The upper half of the result is the descriptor for reading, and the lower half is that for writing. */
     public abstract long pipe();
 
-    /** Makes a descriptor that can be read after it was written to. */
+    /** Creates a descriptor that becomes readable when it is written to. */
     public abstract int signal();
 
     // Waiting.
 
     /**
-     * Waits until a descriptor is ready for any of these bits. Returns those it is ready for.
+     * Waits until a descriptor is ready for any of the given events, and returns those that it is ready for.
      *
-     * @param millis how long at most; negative for ever
+     * @param millis the timeout, or a negative number for none
      */
     public abstract int poll(int descriptor, int bits, long millis);
 
-    /** Makes a set of descriptors to wait for. */
+    /** Creates an epoll set. */
     public abstract int watcher();
 
-    /** Adds a descriptor to the set, changes the bits it is there for, or removes it. Returns 0, or an error number of Linux. */
+    /** Adds a descriptor to a set, changes its events, or removes it. Returns 0 or a Linux error number. */
     public abstract int watch(int watcher, int operation, int descriptor, int bits);
 
     /**
-     * Waits until some of the set are ready. Returns each, with the bits it is ready for behind it.
+     * Waits until descriptors of a set are ready. Returns pairs of a descriptor and its events.
      *
-     * @param most how many to return at most
-     * @param millis how long at most; negative for ever
+     * @param most the maximum number of descriptors to return
+     * @param millis the timeout, or a negative number for none
      */
     public abstract int[] await(int watcher, int most, long millis);
 
     // Names.
 
-    /** The machine that the program runs on. */
+    /** Returns the address of the program's machine. */
     public abstract InetAddress localHost();
 
     public abstract InetAddress loopback();
 
-    /** Stands for all addresses of the machine. */
+    /** Returns the wildcard address. */
     public abstract InetAddress any();
 
     public abstract InetAddress[] addresses(String name) throws UnknownHostException;
 
-    /** The name of who has an address; the address as text if there is none. */
+    /** Returns the host name of an address, or the address as text if it has no name. */
     public abstract String name(InetAddress address);
 
     /** Sends echo requests until one is answered or the time is up. */

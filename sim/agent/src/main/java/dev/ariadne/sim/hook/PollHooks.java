@@ -6,7 +6,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
-/** What selectors and groups of asynchronous channels wait with on Linux, and pipes. */
+/** Replaces epoll, which selectors and asynchronous channel groups use on Linux, and pipes. */
 public final class PollHooks {
     private static final String EPOLL = "sun.nio.ch.EPoll";
     private static final String IO = "sun.nio.ch.IOUtil";
@@ -25,7 +25,7 @@ public final class PollHooks {
             Native.of(IO, "configureBlocking", void.class, FileDescriptor.class, boolean.class);
     private static final MethodHandle CLOSE = closeNumber();
 
-    // Where in an array of events things stand.
+    // The layout of an array of events.
     private static final int EVENT_BYTES = constant("SIZEOF_EPOLLEVENT");
     private static final int BITS = constant("OFFSETOF_EVENTS");
     private static final int DESCRIPTOR = constant("OFFSETOF_FD");

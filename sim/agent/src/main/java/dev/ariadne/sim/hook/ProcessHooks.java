@@ -71,7 +71,7 @@ public final class ProcessHooks {
         return guest().processId();
     }
 
-    /** What management tells of the JVM: its process and the host. */
+    /** Returns the name of the JVM for management beans, which consists of the process ID and the host name. */
     public static String getVmId(Object management) {
         return guest().processId() + "@" + guest().net().localHost().getHostName();
     }

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.hook;
 
-/** Static fields of the JDK that follow from the number of processors: a machine finds in them what follows from its own. */
+/** Replaces static fields that the JDK derives from the number of processors with values for the simulated machine. */
 public final class ProcessorHooks {
     private ProcessorHooks() {}
 
@@ -14,7 +14,7 @@ public final class ProcessorHooks {
         return guest == null ? real : guest.processors() / 2;
     }
 
-    /** How often a thread looks again at a {@code Phaser}; once if there is no other processor. */
+    /** Returns how often a thread spins on a {@code Phaser}. A host with one processor would spin only once. */
     public static int spins(int real) {
         return Guest.current() == null ? real : 256;
     }

@@ -66,6 +66,7 @@ public final class ProgramLoaders {
             return;
         }
         HashHooks.settle(loader, loader.getClass().getName());
+        HashHooks.settle(loader.getUnnamedModule(), "unnamed module"); // messages about access show this hash
         Registration registration = new Registration(owner);
         // The JVM locks a loader that is not parallel capable, which the scheduler cannot see. ClassLoader.loadClass
         // takes the lock instead.

@@ -93,7 +93,7 @@ public final class ReflectionHooks {
         return all;
     }
 
-    /** No lambda, whose linking would be a part of the first run alone. */
+    /** This is not a lambda, because only the first run would link it. */
     private static final class BySignature implements Comparator<Executable> {
         @Override
         public int compare(Executable left, Executable right) {

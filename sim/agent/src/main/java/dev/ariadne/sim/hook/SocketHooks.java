@@ -15,8 +15,7 @@ import java.net.StandardSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sockets, where the JDK calls the operating system: all its sockets, channels and streams are above this, and are the JDK's own. The
- * types that do so are internal, and come as objects.
+ * Replaces the system calls below the JDK's sockets, socket channels and their streams. Internal types of the JDK are passed as {@code Object}.
  */
 public final class SocketHooks {
     private static final String NET = "sun.nio.ch.Net";
@@ -51,7 +50,7 @@ public final class SocketHooks {
         }
     }
 
-    // Making them.
+    // Creating sockets.
 
     public static boolean isIPv6Available() {
         return !NetHooks.isOn("java.net.preferIPv4Stack");
@@ -133,7 +132,7 @@ public final class SocketHooks {
         }
     }
 
-    /** What asynchronous channels ask after they were told of a connection. */
+    /** Completes the connect of an asynchronous channel after it was reported as ready. */
     public static void checkConnect(int socket) throws Throwable {
         Guest guest = Descriptors.enterOr();
         if (guest == null) {
@@ -166,7 +165,7 @@ public final class SocketHooks {
         }
     }
 
-    // What they are.
+    // Properties of sockets.
 
     public static @Nullable InetSocketAddress localAddress(FileDescriptor socket) {
         Guest guest = Descriptors.enter();
@@ -211,19 +210,19 @@ public final class SocketHooks {
     }
 
     /**
-     * In the place of {@code Cleaner.register}, which has a real thread clean up after whatever was garbage: when that is, nobody knows,
-     * and a simulated process leaves it to its end.
+     * Replaces {@code Cleaner.register} for sockets. The real cleaner would run at an unpredictable time, so an unreachable socket stays open
+     * until its process ends.
      */
     public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
         return Guest.current() == null ? cleaner.register(object, action) : new Cleaning(action);
     }
 
-    /** Whether a client of HTTP is in use, or garbage; see {@link #register}. */
+    /** Replaces the check whether an HTTP client is still reachable; see {@link #register}. */
     public static boolean isReferenced(Object client) {
         return true;
     }
 
-    /** Cleans up once when asked to. */
+    /** Runs its action at most once, and only on request. */
     private static final class Cleaning implements Cleaner.Cleanable {
         private @Nullable Runnable action;
 
@@ -241,7 +240,7 @@ public final class SocketHooks {
         }
     }
 
-    // Waiting for them.
+    // Waiting.
 
     public static int poll(FileDescriptor socket, int bits, long millis) throws Throwable {
         Guest guest = Descriptors.enterOr();
@@ -267,7 +266,7 @@ public final class SocketHooks {
         }
     }
 
-    // Closing them.
+    // Closing.
 
     /** @param how 0 for input, 1 for output, 2 for both */
     public static void shutdown(FileDescriptor socket, int how) throws Throwable {
@@ -287,7 +286,7 @@ public final class SocketHooks {
         preClose(dispatcher, socket);
     }
 
-    /** Before a socket is closed that threads are using. */
+    /** Called before a socket that threads are using is closed. */
     public static void preClose(Object dispatcher, FileDescriptor socket) {
         Guest guest = Descriptors.enter();
         try {
@@ -306,7 +305,7 @@ public final class SocketHooks {
         }
     }
 
-    // Bytes, which the JDK has in memory outside of the heap.
+    // Transferring bytes, which the JDK keeps in native memory.
 
     public static int read(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
         Guest guest = Descriptors.enter();

@@ -3,19 +3,19 @@ package dev.ariadne.sim.hook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Stack traces as a program has them on a JVM of its own: without the simulation, and without what depends on how warm the JVM is. */
+/** Removes the simulator's frames from stack traces, and frames that depend on how long the JVM has run. */
 public final class StackHooks {
     private static final String SIMULATION = "dev.ariadne.sim.";
 
-    /** What calls the program's first method. */
+    /** The simulator's frames that call the program's first method. */
     private static final String BODY = SIMULATION + "machine.Body";
 
-    /** What reflection goes through changes with the number of calls. */
+    /** The frames of reflection, which change with the number of calls. */
     private static final String REFLECTION = "jdk.internal.reflect.";
 
     private StackHooks() {}
 
-    /** After the JDK has made the elements of a trace. */
+    /** Filters the elements of a new stack trace. */
     public static StackTraceElement[] shown(StackTraceElement[] all) {
         if (!Guest.isHere()) {
             return all;
@@ -28,7 +28,7 @@ public final class StackHooks {
                 break;
             }
             if (type.equals(Continuations.TYPE)) {
-                break; // below is the thread that carries this one
+                break; // the remaining frames belong to the carrier thread
             }
             if (!type.startsWith(SIMULATION) && !type.startsWith(REFLECTION) && !callsInitializer(element, shown)) {
                 shown.add(element);
@@ -44,7 +44,7 @@ public final class StackHooks {
         }
     }
 
-    /** Whether it is a method of ours that called the static initialiser above it; {@link Names#settle} gives all of them one name. */
+    /** Whether a frame is the generated caller of the static initializer above it. {@link Names#settle} gives both the same name. */
     private static boolean callsInitializer(StackTraceElement element, List<StackTraceElement> shown) {
         if (shown.isEmpty() || !element.getMethodName().equals("<clinit>")) {
             return false;

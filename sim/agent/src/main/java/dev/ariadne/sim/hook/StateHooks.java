@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What programs see of threads from outside. */
+/** Lets programs inspect the state and the stack of a thread. */
 public final class StateHooks {
     private static final String OURS = "dev.ariadne.sim.";
 
@@ -21,7 +21,7 @@ public final class StateHooks {
         return guest == null ? Thread.State.NEW : guest.state();
     }
 
-    /** Where a thread is, without what the simulation has on its stack. */
+    /** Returns the stack of a thread without the simulator's frames. */
     public static StackTraceElement[] stack(Thread thread) {
         Guest guest = Objects.requireNonNull(Guest.current());
         guest.inside = true;
@@ -54,7 +54,7 @@ public final class StateHooks {
         return kept.toArray(new StackTraceElement[0]);
     }
 
-    /** Those of the process. */
+    /** Returns the stacks of the threads of the calling process. */
     public static Map<Thread, StackTraceElement[]> stacks() {
         Map<Thread, StackTraceElement[]> all = new LinkedHashMap<>();
         for (Thread thread : ThreadGroupHooks.platformThreads()) {

@@ -12,7 +12,7 @@ import java.nio.channels.FileChannel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Streams on files. Who has a number of the simulation in his descriptor is one of its. */
+/** Simulates file streams. A stream is simulated if its descriptor has a simulated number. */
 public final class StreamHooks {
     private static final long INPUT = descriptorOffset(FileInputStream.class);
     private static final long OUTPUT = descriptorOffset(FileOutputStream.class);
@@ -35,7 +35,7 @@ public final class StreamHooks {
         return (FileDescriptor) Guest.UNSAFE.getReference(Objects.requireNonNull(stream), offset);
     }
 
-    /** What is open behind a stream; null if the stream is real, or its descriptor is. */
+    /** Returns the open file of a stream, or null if the stream or its descriptor is real. */
     private static @Nullable FileHandle handle(FileDescriptor descriptor) {
         Guest guest = Guest.current();
         return guest == null ? null : guest.files().handle(Descriptors.number(descriptor));
@@ -81,7 +81,7 @@ public final class StreamHooks {
         return true;
     }
 
-    /** @param mode as bits: 1 for reading, 2 for writing too, 4 and 8 for syncing everything or the contents alone */
+    /** @param mode a bit mask: 1 for reading, 2 for reading and writing, 4 for O_SYNC and 8 for O_DSYNC */
     public static boolean open(RandomAccessFile stream, String path, int mode) throws FileNotFoundException {
         Guest guest = Guest.current();
         boolean reads = (mode & 1) != 0;
@@ -109,9 +109,9 @@ public final class StreamHooks {
         return own;
     }
 
-    // Closing: of whatever has a descriptor.
+    // Closing descriptors.
 
-    /** In the place of {@code FileDescriptor.close}. */
+    /** Replaces {@code FileDescriptor.close}. */
     public static boolean close(FileDescriptor descriptor) throws IOException {
         Guest guest = Guest.current();
         int number = Descriptors.number(descriptor);
@@ -125,12 +125,12 @@ public final class StreamHooks {
         return true;
     }
 
-    /** In the place of {@code FileCleanable.register}: nothing has to be cleaned up after a simulated file. */
+    /** Replaces {@code FileCleanable.register}, because a simulated file needs no cleanup. */
     public static boolean needsNoCleaner(FileDescriptor descriptor) {
         return handle(descriptor) != null;
     }
 
-    /** In the place of {@code FileDescriptor.sync}. */
+    /** Replaces {@code FileDescriptor.sync}. */
     public static void sync(FileDescriptor descriptor) throws SyncFailedException {
         FileHandle handle = handle(descriptor);
         if (handle == null) {
@@ -220,13 +220,13 @@ public final class StreamHooks {
         return required(stream).channel();
     }
 
-    // Both.
+    // Reading and writing.
 
     public static int read(RandomAccessFile file) throws IOException {
         return required(file).read();
     }
 
-    /** In the place of a native method that does the same. */
+    /** Replaces the native read of a single byte. */
     public static int readNext(RandomAccessFile file) throws IOException {
         return file.read();
     }

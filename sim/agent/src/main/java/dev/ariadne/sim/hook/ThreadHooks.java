@@ -8,17 +8,17 @@ import java.util.Objects;
 import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
-/** Threads: how they begin and end, wait for each other and are interrupted. */
+/** Simulates how threads start, end, wait for each other and are interrupted. */
 public final class ThreadHooks {
     private static final long MILLI = 1_000_000;
     private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** What blocks a thread in a channel or selector, to be told of interrupts. Its type is internal to the JDK. */
+    /** The field that holds the channel or selector that an interrupt must wake. Its type is internal to the JDK. */
     private static final Field BLOCKER = blocker();
 
     private static final Method INTERRUPT = Objects.requireNonNull(methodOfBlocker("interrupt"), "no interrupt");
 
-    /** What later JDKs call after an interrupt; null where there is none. */
+    /** The method that later JDKs call after an interrupt, or null. */
     private static final @Nullable Method POST_INTERRUPT = methodOfBlocker("postInterrupt");
 
     private ThreadHooks() {}
@@ -51,7 +51,7 @@ public final class ThreadHooks {
         return null;
     }
 
-    // The life of a thread.
+    // Lifecycle.
 
     /** Before a thread is started. */
     public static void starts(Thread thread) {
@@ -91,7 +91,7 @@ public final class ThreadHooks {
         }
     }
 
-    /** In the place of {@code Thread.dispatchUncaughtException}; false to let it go on. */
+    /** Replaces {@code Thread.dispatchUncaughtException}. Returns false if the original method should run. */
     public static boolean isUncaughtSettled(Thread thread, Throwable thrown) {
         if (thrown instanceof Gone) {
             return true;
@@ -100,7 +100,7 @@ public final class ThreadHooks {
         return guest != null && !guest.uncaught(thrown);
     }
 
-    /** Whether a simulation has made a thread, so that the lower bits of its id are its number there. */
+    /** Whether a simulation has created a thread, so that the lower bits of its ID are its number in its process. */
     public static boolean isNumbered(Thread thread) {
         return Guest.UNSAFE.getLong(thread, ID) >>> 62 != 0;
     }
@@ -109,7 +109,7 @@ public final class ThreadHooks {
         return Guest.UNSAFE.getLong(thread, ID) & NUMBER;
     }
 
-    /** By which the JVM's management finds a thread. */
+    /** Returns the ID by which the JVM's management interface finds a thread. */
     public static long jvmId(Thread thread) {
         return Guest.UNSAFE.getLong(thread, ID);
     }
@@ -118,7 +118,7 @@ public final class ThreadHooks {
     private static final long NUMBER = (1L << 22) - 1;
     private static long unique;
 
-    /** Unique in the JVM, as that needs it, with the thread's number in its machine at the end. */
+    /** Returns an ID that is unique in the JVM and whose lower bits are the thread's number in its process. */
     public static long nextId() {
         Guest guest = Guest.current();
         return id(guest == null ? 0 : 1 + guest.next(Guest.Series.THREAD_ID));
@@ -128,7 +128,7 @@ public final class ThreadHooks {
         return 1L << 62 | ++unique << 22 | number;
     }
 
-    /** Gives a thread its number that was made outside of the simulation. */
+    /** Numbers a thread that was created outside the simulation. */
     static void number(Thread thread, int number) {
         Guest.UNSAFE.putLong(thread, ID, id(number));
     }
@@ -270,7 +270,7 @@ public final class ThreadHooks {
     public static void park(Unsafe unsafe, boolean isAbsolute, long time) {
         Guest guest = Guest.current();
         if (guest == null && Guest.of(Thread.currentThread()) != null) {
-            Baton.rest(); // and looks again: who wakes a simulated thread does it in the simulation
+            Baton.rest(); // polls, because a wake-up of a simulated thread happens only in the simulation
         } else if (guest == null) {
             TestThreads.park(unsafe, isAbsolute, time);
         } else if (isAbsolute) {
@@ -293,7 +293,7 @@ public final class ThreadHooks {
         }
     }
 
-    /** Before the program calls something that threads use to work together. */
+    /** Called before the program uses a class through which threads communicate. */
     public static void point() {
         Guest guest = Guest.current();
         if (guest != null) {
@@ -301,7 +301,7 @@ public final class ThreadHooks {
         }
     }
 
-    /** After many turns of a loop. */
+    /** Called after many iterations of a loop. */
     public static void turns() {
         Guest guest = Guest.current();
         if (guest != null) {
@@ -309,7 +309,7 @@ public final class ThreadHooks {
         }
     }
 
-    // Interrupts, which are kept by the guest: a flag that the JVM knows would keep it from parking the real thread.
+    // Interrupts. The guest stores the status, because the JVM's flag would prevent the real thread from parking.
 
     public static boolean isSimulated(Thread thread) {
         return Guest.of(thread) != null;
@@ -341,7 +341,7 @@ public final class ThreadHooks {
         return guest != null && guest.isInterrupted();
     }
 
-    /** Whether the current thread was interrupted, which is then forgotten. */
+    /** Returns and clears the interrupt status of the current thread. */
     public static boolean interrupted() {
         Guest guest = Guest.of(Thread.currentThread());
         return guest != null && guest.clearInterrupt();

@@ -18,7 +18,7 @@ public final class TimeHooks {
         return guest == null ? System.currentTimeMillis() : Math.floorDiv(guest.epochNanos(), 1_000_000L);
     }
 
-    /** What {@code java.time} asks the JVM for: the nanoseconds since a second of the epoch. */
+    /** Returns the nanoseconds since the given second of the epoch, for {@code java.time}. */
     public static long getNanoTimeAdjustment(long offsetSeconds) {
         Guest guest = Guest.current();
         return guest == null ? VM.getNanoTimeAdjustment(offsetSeconds) : guest.epochNanos() - offsetSeconds * SECOND;

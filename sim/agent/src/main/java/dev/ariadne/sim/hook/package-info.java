@@ -1,10 +1,8 @@
 /**
- * What instrumented code calls, loaded by the JVM's own class loader beside {@code java.base}. Each hook asks whether the current
- * thread is simulated. If so, a {@link dev.ariadne.sim.hook.Guest} answers, which the simulation implements; if not, the call goes to the
- * JDK as ever.
+ * The methods that instrumented code calls. The boot class loader loads them together with {@code java.base}. On a simulated thread, a hook
+ * delegates to the {@link dev.ariadne.sim.hook.Guest} that the simulator implements. On other threads, it calls the JDK.
  *
- * <p>Nothing here may use a lambda, join texts through a call site or touch a class that is not loaded early: hooks run inside of the
- * JDK's own most basic code.
+ * <p>Hooks run inside the JDK's most basic code, so they must not use lambdas, dynamic string concatenation or classes that are loaded late.
  */
 @NullMarked
 package dev.ariadne.sim.hook;
