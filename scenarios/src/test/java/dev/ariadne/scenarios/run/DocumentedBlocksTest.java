@@ -72,8 +72,10 @@ class DocumentedBlocksTest {
                     compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest
-                    determinism.md |   again | example
+                    determinism.md | The test is not | example
+                    determinism.md | seed 6 | example
                     disks.md | mvn test | RealFileSystemTest
+                    failures.md | Assertion failed | example
                     failures.md | A read | ExplainedBugsTest
                     failures.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest
                     failures.md | @SimTest | SimTestTest
@@ -89,6 +91,7 @@ class DocumentedBlocksTest {
                     install.md | mvn package | .ci/archive
                     install.md | tar xzf | .ci/archive
                     junit.md | @OnMachine | not run
+                    junit.md | NoteServerTest | example
                     junit.md | warning | example
                     machines.md | mvn test | .ci/template
                     machines.md |  | TemplateTest
