@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A process of a machine: one life of its program, from {@code main} to exit or crash. */
+/** A process of a machine: one incarnation of its program, from {@code main} to its exit or crash. */
 final class MachineProcess implements Booted, ThreadOwner {
     private static final int PROCESSORS = 2;
     private static final long FLUSH_NANOS = 1_000_000_000;
@@ -85,7 +85,7 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     private @Nullable SimThread main;
 
-    /** What the process ends with if nobody says otherwise. */
+    /** The exit status if the process ends without a call of {@code exit}. */
     private int status;
 
     MachineProcess(MachineProgram program, Machine machine, ThreadedHost host) {
@@ -165,7 +165,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         machine.printed(line);
     }
 
-    // Life.
+    // Lifecycle.
 
     @Override
     @SuppressWarnings("ThreadPriorityCheck") // nothing relies on it, but programs can ask for it
@@ -185,7 +185,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         }
     }
 
-    /** Throws what the program threw as it is. */
+    /** Rethrows an exception of the program without wrapping it. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Throwable> RuntimeException sneak(Throwable thrown) throws E {
         throw (E) thrown;
@@ -280,7 +280,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         }
     }
 
-    /** What was written before the exit still arrives, unless the network is in trouble. */
+    /** Delays the halt so that data written before the exit still arrives, unless the network is faulty. */
     private void haltOnceFlushed(long until) {
         if (sockets.stack().isFlushed() || host.worldNow() >= until) {
             throw host.halt("exit " + exit);
@@ -310,7 +310,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         return shutdownHooks.remove(Objects.requireNonNull(hook));
     }
 
-    // What goes wrong.
+    // Failures.
 
     @Override
     public boolean uncaught(SimThread thread, Throwable thrown) {
@@ -362,7 +362,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         }
     }
 
-    /** Those threads that keep the process alive and have something to do, if they wait for good; none if one can go on. */
+    /** Returns the non-daemon threads with work to do if all threads are blocked permanently. Otherwise returns an empty list. */
     private List<SimThread> waitingForGood() {
         return exit != null || isOver || !threads.isStuck()
                 ? List.of()
@@ -371,7 +371,7 @@ final class MachineProcess implements Booted, ThreadOwner {
                         .toList();
     }
 
-    /** Hears that the test is over: what it ran here can no longer be woken by it. */
+    /** Is called when the test has ended, and so can no longer wake the code that it runs here. */
     void testIsOver() {
         machine.keep(failures.unreported());
         machine.throwUnreported();
@@ -401,7 +401,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         return space;
     }
 
-    // What threads ask.
+    // Services for threads.
 
     @Override
     public long epochNanos(long nanoTime) {

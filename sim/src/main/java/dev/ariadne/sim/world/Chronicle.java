@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a run, event by event, each with the one that brought it about: a message that was sent is why it arrives, a timer that
- * was set why it rings, a crash why there is a restart. It is kept for a {@link Trace} that was made for it, and changes nothing in the run.
+ * The events of a traced run, each with the event that caused it, and the {@link Activity activities} of its programs. For example, the
+ * sending of a message causes its arrival, and a crash causes a restart. Keeping a chronicle does not change the run.
  *
- * <p>An event of the world goes on from the one during which it was scheduled. Within it, whatever is told was brought about by how it began
- * (a message that arrived, a timer that rang), or by a change of state of the same process that was told since.
+ * <p>A step of the world continues from the step that scheduled it. Within a step, an event is caused by the step's beginning (an arrival
+ * or a timer), or by a later change of state of the same process.
  */
 public final class Chronicle {
-    /** What changes what a process does from then on, or that it does anything. */
+    /** The kinds of events that change the state of a process. */
     private static final ImmutableSet<String> CHANGES = ImmutableSet.of(
             "nemesis",
             "start",
@@ -35,19 +35,19 @@ public final class Chronicle {
             "uncaught",
             "exit");
 
-    /** What an event of the world may begin with. */
+    /** The kinds of events with which a step of the world can begin. */
     private static final ImmutableSet<String> BEGINNINGS = ImmutableSet.of("arrive", "timer", "invoke");
 
     private final int eventsMax;
     private final List<Event> events = new ArrayList<>();
 
-    /** What brings about whatever is told or scheduled now; zero at the beginning. */
+    /** The cause of the events that are reported or scheduled now; zero at the beginning. */
     private int cause;
 
-    /** The last change of state within the present event of the world; null if there was none. */
+    /** The last change of state within the current step; null if there was none. */
     private @Nullable Event change;
 
-    /** A timer that has rung, which is only worth an event if something comes of it. */
+    /** A timer that has fired. It becomes an event only if it has an effect. */
     private @Nullable Event ringing;
 
     private int leftOut;
@@ -57,10 +57,10 @@ public final class Chronicle {
     /** The simulator's own listeners, which derive activities from events. */
     private final List<Consumer<Event>> watchers = new ArrayList<>();
 
-    /** Hears of every event as it happens; null where nobody wants to. */
+    /** Is notified of every event as it happens; may be null. */
     private @Nullable Consumer<Event> listener;
 
-    /** Who takes part under another name than that of a node. */
+    /** The names of the processes that are not called "node N". */
     private final Map<Long, String> names = new TreeMap<>();
 
     public Chronicle() {
@@ -69,16 +69,16 @@ public final class Chronicle {
 
     /** @param eventsMax events after these are counted, and not kept */
     public Chronicle(int eventsMax) {
-        checkArgument(eventsMax > 0, "events must be positive, are %s", eventsMax);
+        checkArgument(eventsMax > 0, "eventsMax must be positive, but is %s", eventsMax);
         this.eventsMax = eventsMax;
     }
 
-    /** Whether a kind of event changes what a process does from then on. */
+    /** Returns whether an event changes the state of a process. */
     public static boolean isChange(Event event) {
         return CHANGES.contains(event.kind());
     }
 
-    /** In the order in which they were told, which is that of time but for calls of disks: those come at the end of their job. */
+    /** Returns the events in the order of their times, except that the disk calls of a job appear when the job ends. */
     public List<Event> events() {
         return Collections.unmodifiableList(events);
     }
@@ -100,12 +100,12 @@ public final class Chronicle {
         }
     }
 
-    /** Has somebody hear of every event from now on, in the middle of the code that did it. */
+    /** Sets a listener, which is called for every later event on the thread that causes it. */
     public void onEvent(Consumer<Event> hears) {
         listener = hears;
     }
 
-    /** What is told of the end of a run in which something was violated. */
+    /** Returns the event that describes the failure of the run, if it failed. */
     public Optional<Event> violation() {
         for (int i = events.size() - 1; i >= 0; i--) {
             if (events.get(i).kind().equals("violation")) {
@@ -115,7 +115,7 @@ public final class Chronicle {
         return Optional.empty();
     }
 
-    /** What whoever has a number is called. */
+    /** Returns the name of the process with the given number. */
     public String nameOf(long number) {
         return names.getOrDefault(number, "node " + number);
     }
@@ -124,12 +124,12 @@ public final class Chronicle {
         names.put(number, name);
     }
 
-    /** How many events there was no room for. */
+    /** Returns the number of events and activities that exceeded the capacity. */
     public int leftOut() {
         return leftOut;
     }
 
-    /** The event that brings about whatever happens now; zero if none does that was told. */
+    /** Returns the number of the event that causes the current activity, or zero if no reported event does. */
     public int cause() {
         return change == null ? cause : change.number();
     }
@@ -182,7 +182,7 @@ public final class Chronicle {
         }
     }
 
-    /** An action within an event of the world, which goes on from what brings it about now. */
+    /** Wraps an action that runs within a later step, so that it keeps the current cause. */
     Runnable following(Runnable action) {
         int why = cause();
         return () -> {
@@ -191,12 +191,12 @@ public final class Chronicle {
         };
     }
 
-    /** An event of the world that is scheduled now. */
+    /** Wraps a step that is being scheduled, so that it keeps the current cause. */
     Runnable scheduled(Runnable event) {
         return begunBy(cause(), event);
     }
 
-    /** An event of the world that comes of the very last that was told, such as the arrival of a message that was sent. */
+    /** Wraps a step that the latest event causes, such as the arrival of a message that was just sent. */
     Runnable outcome(Runnable event) {
         return begunBy(events.size(), event);
     }

@@ -3,17 +3,17 @@ package dev.ariadne.sim.world;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * One thing that happened in a run, and what brought it about.
+ * An event of a run, with its cause.
  *
- * @param number in the order in which it was told, from 1
- * @param cause the number of the event that brought it about; zero where none did that was told
- * @param time nanoseconds of the world
+ * @param number the position among the run's events, from 1
+ * @param cause the number of the event that caused it, or zero if no reported event did
+ * @param time nanoseconds of simulated time
  * @param kind as a trace names it, such as {@code arrive} or {@code crash}
- * @param subject who did it
- * @param object to whom, or the subject again
+ * @param subject the process that acted
+ * @param object the process that was affected, or the subject again
  */
 public record Event(int number, int cause, long time, String kind, long subject, long object, String text) {
-    /** What becomes of messages. */
+    /** The kinds of events that concern a message. */
     private static final ImmutableSet<String> OF_MESSAGES =
             ImmutableSet.of("send", "arrive", "cut", "lose", "hold", "reset", "overflow", "nobody");
 
@@ -22,7 +22,7 @@ public record Event(int number, int cause, long time, String kind, long subject,
         return kind.equals("power-loss") || (kind.equals("crash") && text.endsWith("POWER_FAILURE"));
     }
 
-    /** Whether it is about a message, from the subject to the object. */
+    /** Returns whether the event concerns a message from the subject to the object. */
     public boolean isOfMessage() {
         return OF_MESSAGES.contains(kind);
     }

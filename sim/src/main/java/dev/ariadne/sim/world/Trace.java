@@ -8,19 +8,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened, in order: a rolling hash always, and one line of text per record where somebody reads along. Two runs with the same
- * hash did the same things at the same times.
+ * The ordered record of a run. A trace always keeps a rolling hash, and a traced run also produces a line of text for each record. Two runs
+ * with the same hash did the same things at the same times.
  *
- * <p>Records name what a process or the world did, not how the queue got there, so that the hash stays the same when code inside
- * the simulator is only rearranged.
+ * <p>Records describe what a process or the world did, not how the event queue got there, so refactoring the simulator does not change
+ * the hash.
  */
 public final class Trace {
     private final @Nullable Consumer<String> sink;
 
-    /** Keeps every record with what brought it about; null where nobody asks for that. */
+    /** Keeps every record with its cause; null if the caller did not ask for that. */
     private final @Nullable Chronicle chronicle;
 
-    /** The records that are told, by number: from the one on and before the other. */
+    /** The range of record numbers that are reported, with an exclusive end. */
     private final long toldFrom;
 
     private final long toldTo;
@@ -28,34 +28,34 @@ public final class Trace {
     /** See {@link #tellsDetails}. */
     private final boolean isDetailed;
 
-    /** Every so many records the hash is kept. */
+    /** The number of records between two checkpoints of the hash, or 0 for no checkpoints. */
     private final int checkpointEvery;
 
     private long nextCheckpoint;
 
-    /** The hash after each multiple of {@link #checkpointEvery} records, and some room. */
+    /** The hash after each multiple of {@link #checkpointEvery} records, followed by spare capacity. */
     private long[] checkpoints = new long[0];
 
     private int checkpointCount;
     private long hash;
     private long records;
 
-    /** Keeps the hash alone. */
+    /** Creates a trace that keeps only the hash. */
     public Trace() {
         this(null, null, 0, 0, 0, false);
     }
 
-    /** Keeps the hash and tells every record as a line. */
+    /** Creates a trace that also passes each record to a sink as a line. */
     public Trace(Consumer<String> sink) {
         this(sink, null, 0, Long.MAX_VALUE, 0, false);
     }
 
-    /** Keeps the hash, and all that is told in a chronicle. */
+    /** Creates a trace that also keeps its events and activities in a chronicle. */
     public Trace(Chronicle chronicle) {
         this(null, chronicle, 0, Long.MAX_VALUE, 0, false);
     }
 
-    /** Keeps the hash, tells every record as a line, and keeps it in a chronicle. */
+    /** Creates a trace with both a sink and a chronicle. */
     public Trace(Consumer<String> sink, Chronicle chronicle) {
         this(sink, chronicle, 0, Long.MAX_VALUE, 0, false);
     }
@@ -76,18 +76,18 @@ public final class Trace {
         nextCheckpoint = checkpointEvery == 0 ? Long.MAX_VALUE : checkpointEvery;
     }
 
-    /** A trace that also keeps the hash as it was after every so many records. */
+    /** Returns a trace that also keeps the hash after each multiple of the given number of records. */
     public static Trace withCheckpoints(int every) {
         checkArgument(every > 0, "checkpoints every %s records", every);
         return new Trace(null, null, 0, 0, every, false);
     }
 
     /**
-     * A trace with checkpoints that tells some of its records, even those too common to be told, to find out how two runs differ.
-     * Whoever hears of a record can ask for its number, {@link #records}, and the {@link #hash} with it.
+     * Returns a trace with checkpoints that reports a range of its records, including marks, to find out how two runs differ. The sink can
+     * query the number of the current record with {@link #records}, and its {@link #hash}.
      *
-     * @param from the number of the first record that is told; the first of all is 1
-     * @param to the number after the last one
+     * @param from the number of the first reported record, counted from 1
+     * @param to the number after that of the last reported record
      */
     public static Trace excerpt(int every, long from, long to, Consumer<String> sink) {
         return excerpt(every, from, to, false, sink);
@@ -99,18 +99,18 @@ public final class Trace {
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);
     }
 
-    /** Whether somebody reads along, so that text is worth building. */
+    /** Returns whether the current record goes to a sink or a chronicle, so that its text is worth building. */
     public boolean isTold() {
         return (sink != null || chronicle != null) && records >= toldFrom && records < toldTo;
     }
 
     /**
-     * Records one thing that happened.
+     * Records an event.
      *
-     * @param subject who did it
-     * @param object to whom, or the subject again
-     * @param digest stands for all further fields; part of the hash, not of the line
-     * @param label is hashed only through {@link String#hashCode}, which the language fixes
+     * @param subject the process that acted
+     * @param object the process that was affected, or the subject again
+     * @param digest summarizes all further fields; it is part of the hash, but not of the line
+     * @param label is hashed through {@link String#hashCode}, which the language specifies
      */
     public void record(long time, String kind, long subject, long object, long digest, String label) {
         boolean told = isTold();
@@ -122,7 +122,7 @@ public final class Trace {
         }
     }
 
-    /** As {@link #record}, for a text that differs between told and untold runs: it stays out of the hash. */
+    /** Like {@link #record}, but the text is not hashed, so it may differ between traced and untraced runs. */
     public void recordUnhashed(long time, String kind, long subject, long object, long digest, String text) {
         boolean told = isTold();
         fold(time, kind, subject, object, digest);
@@ -132,7 +132,7 @@ public final class Trace {
         }
     }
 
-    /** Records something too common to be told, except in an excerpt. */
+    /** Records a frequent event, for which only an excerpt produces a line. */
     public void mark(long time, String kind, long subject) {
         boolean told = checkpointEvery > 0 && isTold();
         fold(time, kind, subject, subject, 0);
@@ -146,14 +146,14 @@ public final class Trace {
     }
 
     /**
-     * Whether to {@link #tell} what is no record but may lead to some: each place at which a thread might give way, each draw and each look at
-     * a clock. The first of it that two runs do not have in common is where they part.
+     * Returns whether callers should {@link #tell} unhashed details: each scheduling point, random number and reading of a clock. The first
+     * detail in which two runs differ shows where they diverge.
      */
     public boolean tellsDetails() {
         return isDetailed && isTold();
     }
 
-    /** Tells a line that is no record, such as a detail whose digest is part of the next one. */
+    /** Reports a line that is not hashed, such as a detail whose digest is part of the next record. */
     public void tell(long time, String kind, long subject, long object, String text) {
         if (isTold()) {
             write(time, kind, subject, object, text);
@@ -196,19 +196,19 @@ public final class Trace {
         }
     }
 
-    /** The event that brings about whatever happens now, for {@link #continueFrom}; zero where nobody keeps a chronicle. */
+    /** Returns the number of the event that causes the current activity, for {@link #continueFrom}; zero without a chronicle. */
     public int cause() {
         return chronicle == null ? 0 : chronicle.cause();
     }
 
-    /** Says that what happens from now on comes of another event than the world's queue would have it, as with a thread that was waiting. */
+    /** Sets the cause of the following events, for example when a thread resumes that an earlier event has woken. */
     public void continueFrom(int cause) {
         if (chronicle != null) {
             chronicle.continueFrom(cause);
         }
     }
 
-    /** Gives whoever has a number a name for people who read the chronicle. */
+    /** Gives a process a name for readers of the chronicle. */
     public void name(long number, String name) {
         if (chronicle != null) {
             chronicle.name(number, name);
