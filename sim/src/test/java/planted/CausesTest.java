@@ -79,13 +79,21 @@ class CausesTest {
     }
 
     @Test
+    void data_outranks_a_log_that_the_logger_reopens() {
+        assertThat(explain(FileBugs.class, "data_and_a_log_are_lost_together", Kind.UNSYNCED_DATA, "beside a log"))
+                .contains("bytes of data.db", "other files that lost data: shop.log");
+    }
+
+    @Test
     void lost_log_files_and_temporary_files_are_not_causes() {
         assertUnexplained(FileBugs.class, "unrelated_failure_after_harmless_losses", "row-3");
     }
 
     @Test
     void retry_over_http_names_the_call_of_the_client_and_the_handler() {
-        assertThat(explain(NetworkBugs.class, "http_retry", Kind.LOST_RESPONSE, "http request", "http response"))
+        assertThat(explain(NetworkBugs.class, "http_retry", Kind.LOST_RESPONSE, "http request"))
+                // The handler's line depends on when the JDK flushes the headers.
+                .contains("shop responded \"200 order 1\" at NetworkBugs.java:")
                 .contains("\"POST /orders one book\"", "partitioned", "retried the same request", "order 2");
     }
 

@@ -24,8 +24,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.logging.FileHandler;
+import java.util.logging.Logger;
 
 /** Failing runs in which programs lose files in different ways. {@link CausesTest} checks their explanations. */
 class FileBugs {
@@ -159,6 +163,25 @@ class FileBugs {
             sync(Path.of("."));
             Thread.sleep(10_000);
         }
+    }
+
+    void data_and_a_log_are_lost_together(Sim sim) {
+        sim.diskModel(DiskModel.EXT4);
+        Machine db = sim.machine("db");
+        List<Integer> sizesAtStart = new ArrayList<>();
+        db.run(() -> {
+            Logger log = Logger.getAnonymousLogger();
+            log.addHandler(new FileHandler("shop.log", true));
+            sizesAtStart.add(Files.exists(DATA) ? Files.readAllLines(DATA).size() : 0);
+            log.info("adding a row");
+            Files.writeString(DATA, "row\n", CREATE, APPEND); // cause: beside a log
+            Thread.sleep(10_000);
+        });
+        sim.runFor(ofMillis(500));
+        db.powerOff();
+        db.start();
+        sim.runFor(ofMillis(500));
+        assertThat(sizesAtStart).containsExactly(0, 1);
     }
 
     void creation_without_directory_sync(Sim sim) {

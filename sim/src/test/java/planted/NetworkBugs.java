@@ -46,7 +46,7 @@ class NetworkBugs {
                 byte[] body = ("order " + orders.incrementAndGet()).getBytes(UTF_8);
                 LockSupport.parkNanos(100_000_000);
                 try (exchange) {
-                    exchange.sendResponseHeaders(200, body.length); // cause: http response
+                    exchange.sendResponseHeaders(200, body.length);
                     exchange.getResponseBody().write(body);
                 }
             });

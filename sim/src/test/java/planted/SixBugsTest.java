@@ -44,7 +44,7 @@ class SixBugsTest {
         assertThat(likelyCause("acknowledged_entries_survive"))
                 .contains("Power loss on journal", "bytes of journal.txt that were never synced")
                 .contains("last written at " + SourceLines.of(Journal.class, "write") + ",")
-                .doesNotContain("access.log");
+                .doesNotContain("bytes of access.log");
     }
 
     @Test

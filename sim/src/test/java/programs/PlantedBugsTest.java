@@ -27,8 +27,8 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "monitors_in_opposite_order, monitors_in_order, waits for the monitor of a programs.Transfers$Account of back",
-        "locks_in_opposite_order, locks_in_order, waits for the lock a java.util.concurrent.locks.ReentrantLock$",
+        "monitors_in_opposite_order, monitors_in_order, waits for the Transfers$Account monitor held by back",
+        "locks_in_opposite_order, locks_in_order, waits for the ReentrantLock held by back",
         "wait_in_an_if, wait_in_a_while_and_notify_all, java.lang.IllegalStateException: ",
         "notify_of_the_wrong_one, wait_in_a_while_and_notify_all, nothing is left to happen",
         "look_and_put, put_if_absent, two passengers on one seat",

@@ -4,6 +4,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,11 @@ final class FileLosses {
 
     private static final Pattern LOG_LINE = Pattern.compile("\\b(TRACE|DEBUG|INFO|WARN|WARNING|ERROR)\\b");
 
+    private static final Pattern LOGGER = Pattern.compile(
+            "java\\.util\\.logging\\.|ch\\.qos\\.logback\\.|org\\.(apache\\.(logging|log4j|juli)|slf4j|tinylog)\\.");
+
+    private static final int OTHER_FILES_MAX = 3;
+
     private final Evidence run;
     private final Activity loss;
     private final String path;
@@ -54,7 +60,7 @@ final class FileLosses {
         int examined = 0;
         for (int i = ofFiles.size() - 1; i >= 0 && examined < EXAMINED_MAX; i--) {
             Activity loss = ofFiles.get(i);
-            if (loss.kind() != Kind.LOST_DATA && loss.kind() != Kind.LOST_NAME && loss.kind() != Kind.LOST_BUFFER) {
+            if (!isLoss(loss)) {
                 continue;
             }
             Activity look = firstLook(loss, looks);
@@ -67,6 +73,11 @@ final class FileLosses {
             }
         }
         return found;
+    }
+
+    private static boolean isLoss(Activity activity) {
+        Kind kind = activity.kind();
+        return kind == Kind.LOST_DATA || kind == Kind.LOST_NAME || kind == Kind.LOST_BUFFER;
     }
 
     // Whether anything noticed the loss.
@@ -294,11 +305,12 @@ final class FileLosses {
         List<String> inspections = inspections(run, loss);
         boolean isChecked = isNamedInFailure(run, loss) || inspections.stream().anyMatch(this::isAffected);
         finding.score(isChecked || !inspections.isEmpty(), isChecked ? 35 : 15);
-        finding.score(!isChecked && (look == null || !isAffected(look.target())) && isDisposable(), -40);
+        finding.score(!isChecked && !isRead(look) && isDisposable(), -40);
         finding.score(run.isEveryFaultSuspect(), 15);
         if (look != null) {
             addLook(look);
         }
+        addOtherFiles();
     }
 
     /** Returns whether a path names what was lost, as opposed to its directory. */
@@ -306,17 +318,43 @@ final class FileLosses {
         return FileHistory.isAtOrUnder(examined, path);
     }
 
+    private boolean isRead(@Nullable Activity look) {
+        return look != null && look.kind() == Kind.READ && isAffected(look.target());
+    }
+
     private boolean isDisposable() {
         Activity write = history.lastWrite;
-        return path.endsWith(".tmp")
-                || path.startsWith("/tmp/")
-                || (write != null && LOG_LINE.matcher(write.text()).find());
+        return path.endsWith(".tmp") || path.startsWith("/tmp/") || (write != null && isLogging(write));
+    }
+
+    private static boolean isLogging(Activity write) {
+        Origin origin = write.origin();
+        return LOG_LINE.matcher(write.text()).find()
+                || Stream.concat(Stream.ofNullable(origin.library()), origin.frames().stream())
+                        .anyMatch(frame -> LOGGER.matcher(frame.getClassName()).lookingAt());
+    }
+
+    /** Lists the other files that lost data at the same time, in case the ranking is wrong. */
+    private void addOtherFiles() {
+        List<String> others = simultaneous()
+                .filter(other -> isLoss(other) && other.bytes() > 0 && !other.target().equals(path))
+                .map(Activity::target)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!others.isEmpty()) {
+            int shown = Math.min(others.size(), OTHER_FILES_MAX);
+            finding.detail("other files that lost data: " + String.join(", ", others.subList(0, shown))
+                    + (shown < others.size() ? " and " + (others.size() - shown) + " more" : ""));
+        }
     }
 
     private void addLook(Activity look) {
-        boolean isRead = look.kind() == Kind.READ && isAffected(look.target());
+        boolean isRead = isRead(look);
         // A program that reads only a file's attributes notices a missing file, but rarely missing data.
-        finding.score(true, isRead || (loss.kind() == Kind.LOST_NAME && isAffected(look.target())) ? 25 : 10);
+        finding.score(true, isRead ? 30 : loss.kind() == Kind.LOST_NAME && isAffected(look.target()) ? 20 : 10);
+        finding.score(
+                isRead && run.afterOnMachine(loss).anyMatch(later -> isRead(later) && run.failsSoonAfter(later)), 15);
         Optional<Activity> death = run.after(look)
                 .takeWhile(next -> next.time() - look.time() <= OVERDUE_NANOS)
                 .filter(next -> next.machine() == look.machine())

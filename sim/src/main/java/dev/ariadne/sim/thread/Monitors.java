@@ -265,7 +265,7 @@ public final class Monitors {
 
     // Deadlocks.
 
-    /** Tells of a circle of threads, each of which waits for what the next one holds. */
+    /** Reports a deadlock if a thread is in a cycle of threads, each of which waits for a lock that the next one holds. */
     private void checkCircle(SimThread first) {
         List<String> circle = new ArrayList<>();
         List<SimThread> threads = new ArrayList<>();
@@ -276,7 +276,7 @@ public final class Monitors {
                 return;
             }
             threads.add(thread);
-            circle.add(thread + " waits for " + holding.what + " of " + holding.owner);
+            circle.add(thread + " waits for the " + holding.name + " held by " + holding.owner);
             thread = holding.owner;
             if (thread == first) {
                 first.threads.owner.deadlock(String.join(", ", circle), threads);
@@ -310,12 +310,10 @@ public final class Monitors {
     /**
      * A monitor or lock that a thread waits for, and its holder.
      *
-     * @param what describes it in the message of a deadlock
-     * @param name a shorter description, without packages
+     * @param name describes the monitor or lock, without packages
      * @param acquisition has the stack with which the holder took it; null unless the run is traced
      */
     record Holding(
-            String what,
             String name,
             SimThread owner,
             @Nullable Throwable acquisition) {}
@@ -325,7 +323,7 @@ public final class Monitors {
         if (thread.waitsFor instanceof Monitor monitor && monitor.owner != null) {
             Object object = monitor.object;
             String name = object instanceof Class<?> type ? shortName(type) + ".class" : shortName(object.getClass());
-            return new Holding("the monitor of " + text(object), name + " monitor", monitor.owner, monitor.stack);
+            return new Holding(name + " monitor", monitor.owner, monitor.stack);
         }
         if (thread.waitsFor instanceof AbstractOwnableSynchronizer lock) {
             Thread owner = lockOwner(lock);
@@ -333,7 +331,7 @@ public final class Monitors {
                 Throwable stack = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
                 String name =
                         shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
-                return new Holding("the lock " + text(lock), name, holder, stack);
+                return new Holding(name, holder, stack);
             }
         }
         return null;
@@ -341,12 +339,6 @@ public final class Monitors {
 
     private static String shortName(Class<?> type) {
         return type.getName().substring(type.getName().lastIndexOf('.') + 1);
-    }
-
-    private static String text(Object object) {
-        return object instanceof Class<?> type
-                ? type.toString()
-                : "a " + object.getClass().getName();
     }
 
     private static @Nullable Thread lockOwner(AbstractOwnableSynchronizer lock) {

@@ -42,7 +42,8 @@ final class Origins {
     }
 
     private static boolean isOfProgram(StackTraceElement frame) {
-        return Stacks.isOfProgram(frame)
+        // The JDK's logging counts as a library, so that its files can be recognized as logs.
+        return (Stacks.isOfProgram(frame) || "java.logging".equals(frame.getModuleName()))
                 && !frame.getClassName().startsWith("dev.ariadne.checker.")
                 && !frame.getMethodName().startsWith("$ariadne$");
     }
