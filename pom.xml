@@ -46,7 +46,7 @@
     <tests.full>false</tests.full>
     <!-- Print only failures and totals. The output of each class goes to target/surefire-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
+    <tests.quiet>true</tests.quiet>
 
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
@@ -385,6 +385,10 @@
           <groups>${tests.run}</groups>
           <excludedGroups>${tests.left.out}</excludedGroups>
           <runOrder>alphabetical</runOrder>
+          <!-- Omits the two lines per test class. -->
+          <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+            <disable>${tests.quiet}</disable>
+          </statelessTestsetInfoReporter>
           <!-- Test JVMs exit before the optimizing compiler would pay off. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
           <properties>
@@ -485,7 +489,7 @@
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-        <surefire.printSummary>true</surefire.printSummary>
+        <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
     <profile>
@@ -500,7 +504,7 @@
         <tests.run>live,sampled</tests.run>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
-        <surefire.printSummary>true</surefire.printSummary>
+        <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
     <profile>
