@@ -63,21 +63,27 @@ public final class LoaderUser {
         DriverManager.drivers().forEach(System.out::println);
         Introspector.getBeanInfo(Counter.class);
         ManagementFactory.getPlatformMBeanServer().registerMBean(counter, new ObjectName("user:type=Counter"));
-        Object proxy =
-                Proxy.newProxyInstance(loader, new Class<?>[] {CounterMXBean.class}, (self, method, given) -> 1);
+        Object proxy = Proxy.newProxyInstance(loader, new Class<?>[] {CounterMXBean.class}, (self, method, given) -> 1);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(counter);
         new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
         CompletableFuture.runAsync(() -> LOCAL.set(counter)).join();
         Runtime.getRuntime().addShutdownHook(new Thread(((CounterMXBean) proxy)::getCount));
-        new Timer().schedule(new TimerTask() {
-            @Override
-            public void run() {}
-        }, 60_000);
+        new Timer()
+                .schedule(
+                        new TimerTask() {
+                            @Override
+                            public void run() {}
+                        },
+                        60_000);
         HttpServer http = HttpServer.create(new InetSocketAddress(8080), 0);
         http.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         http.start();
-        HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://localhost:8080/")).build(), BodyHandlers.discarding());
+        HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://localhost:8080/"))
+                                .build(),
+                        BodyHandlers.discarding());
         LocateRegistry.createRegistry(1099);
         Files.writeString(Path.of("count"), counter.toString());
         try (ServerSocket server = new ServerSocket(80)) {

@@ -88,9 +88,11 @@ public final class SingletonCases {
         Logger logger = Logger.getLogger("singleton");
         logger.setLevel(Level.FINE);
         System.out.println("level "
-                + ManagementFactory.getPlatformMXBean(PlatformLoggingMXBean.class).getLoggerLevel(logger.getName()));
+                + ManagementFactory.getPlatformMXBean(PlatformLoggingMXBean.class)
+                        .getLoggerLevel(logger.getName()));
 
-        // These lines must not depend on whether the JVM or an earlier run has assigned a hash to the module or the null keys.
+        // These lines must not depend on whether the JVM or an earlier run has assigned a hash to the module or the
+        // null keys.
         System.out.println(SingletonCases.class.getModule());
         System.out.println(new WeakHashMap<>().containsKey(null) + " " + new IdentityHashMap<>().containsKey(null));
         System.out.println(new Object().hashCode());

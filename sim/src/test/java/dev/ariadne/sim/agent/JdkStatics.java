@@ -157,7 +157,8 @@ final class JdkStatics {
             int kind = access & (Opcodes.ACC_STATIC | Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC);
             if (kind == Opcodes.ACC_STATIC && value == null) {
                 descriptors.put(type + "." + name, descriptor);
-            } else if ((access & Opcodes.ACC_STATIC) == 0 && CONTAINER.matcher(descriptor).matches()) {
+            } else if ((access & Opcodes.ACC_STATIC) == 0
+                    && CONTAINER.matcher(descriptor).matches()) {
                 stateful.add(type);
             }
             return null;

@@ -31,7 +31,8 @@ class StaticStateAuditTest {
         Set<String> unclassified = new TreeSet<>();
         for (String field : JDK.mutable()) {
             String type = JDK.descriptor(field);
-            if (!isPerProcess(field) && shared.stream().noneMatch(line -> field.startsWith(line) || type.startsWith(line))) {
+            if (!isPerProcess(field)
+                    && shared.stream().noneMatch(line -> field.startsWith(line) || type.startsWith(line))) {
                 unclassified.add(field);
             }
         }

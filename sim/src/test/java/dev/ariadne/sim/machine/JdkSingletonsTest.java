@@ -25,10 +25,15 @@ class JdkSingletonsTest {
     @Test
     void a_process_sees_no_state_of_an_earlier_one(@TempDir Path directory) throws Exception {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
-        Files.writeString(services.resolve(CharsetProvider.class.getName()), SingletonCases.ExtraCharsets.class.getName());
+        Files.writeString(
+                services.resolve(CharsetProvider.class.getName()), SingletonCases.ExtraCharsets.class.getName());
         Files.writeString(services.resolve(FileSystemProvider.class.getName()), "Concrete");
         Files.write(directory.resolve("Concrete.class"), concreteSubclass(SingletonCases.ExtraFiles.class));
-        Path classes = Path.of(SingletonCases.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path classes = Path.of(SingletonCases.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
 
         List<String> hashes = new ArrayList<>();
         for (int run = 0; run < 2; run++) {

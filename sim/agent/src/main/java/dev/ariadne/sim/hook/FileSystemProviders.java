@@ -27,14 +27,16 @@ final class FileSystemProviders {
     }
 
     private static List<FileSystemProvider> load(Guest guest) {
-        List<FileSystemProvider> providers = new ArrayList<>(List.of(guest.files().provider()));
+        List<FileSystemProvider> providers =
+                new ArrayList<>(List.of(guest.files().provider()));
         List<ServiceLoader.Provider<FileSystemProvider>> ofProgram = new ArrayList<>();
         Guest.beginOutside();
         try {
             // This provider only reads the JDK's image, which is opened once for the JVM.
             providers.add(FileSystems.getFileSystem(URI.create("jrt:/")).provider());
             for (ServiceLoader.Provider<FileSystemProvider> found :
-                    ServiceLoader.load(FileSystemProvider.class, guest.systemLoader()).stream().toList()) {
+                    ServiceLoader.load(FileSystemProvider.class, guest.systemLoader()).stream()
+                            .toList()) {
                 if (ProgramLoaders.isProgram(found.type())) {
                     ofProgram.add(found);
                 } else {

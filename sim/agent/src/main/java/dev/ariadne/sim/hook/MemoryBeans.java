@@ -245,7 +245,8 @@ public final class MemoryBeans {
             this(guest, MemoryManagerMXBean.class, "MemoryManager", name, pool);
         }
 
-        private Manager(Guest guest, Class<? extends MemoryManagerMXBean> api, String type, String name, String... pools) {
+        private Manager(
+                Guest guest, Class<? extends MemoryManagerMXBean> api, String type, String name, String... pools) {
             super(guest, api, "java.lang:type=" + type + ",name=" + name);
             this.name = name;
             this.pools = pools;
