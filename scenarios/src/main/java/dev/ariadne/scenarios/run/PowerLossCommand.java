@@ -28,8 +28,7 @@ import picocli.CommandLine.Spec;
             "the store must contain every commit that it acknowledged. Maven downloads a store on first use.",
             ""
         },
-        footer = {"", "Exit codes: 0 no data was lost, 1 data was lost, 2 usage error or failed download."
-        })
+        footer = {"", "Exit codes: 0 no data was lost, 1 data was lost, 2 usage error or failed download."})
 final class PowerLossCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "STORE", description = "The store to test (default: all).")
     private @Nullable String store;
@@ -82,7 +81,8 @@ final class PowerLossCommand implements Callable<Integer> {
         Violation found = result.violation();
         return found == null
                 ? null
-                : new Violation(found.check(), found.at(), "on " + result.diskModel().label() + ": " + found.detail());
+                : new Violation(
+                        found.check(), found.at(), "on " + result.diskModel().label() + ": " + found.detail());
     }
 
     private @Nullable DiskModel diskModel() {

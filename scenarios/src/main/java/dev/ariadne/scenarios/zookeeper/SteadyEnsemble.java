@@ -60,8 +60,8 @@ public final class SteadyEnsemble {
     }
 
     private void play(Sim sim, int clients, Duration time, double[] cpu) throws ReflectiveOperationException {
-        EnsembleSettings settings =
-                new EnsembleSettings(ZooKeeper.USUAL_VERSION, 3, 1, 0, 1, 2_000, 100_000, false, List.of(), sim.diskModel());
+        EnsembleSettings settings = new EnsembleSettings(
+                ZooKeeper.USUAL_VERSION, 3, 1, 0, 1, 2_000, 100_000, false, List.of(), sim.diskModel());
         Ensemble ensemble = new Ensemble(sim, settings, release.programs(), (server, why) -> {
             throw sim.fail("zk" + server + " does not start: " + why);
         });

@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What all calls of a disk have in common: how they begin, what a sync decides, and when that is settled for good. */
+/** The state that all calls of a disk share. It records their effects, passes them to the disk model, and applies crashes. */
 final class DiskCalls {
     final World world;
 
-    /** Keys the draws of the disk. */
+    /** Identifies the disk's streams of random numbers. */
     final long diskId;
 
     final DiskClock clock;
@@ -34,32 +34,32 @@ final class DiskCalls {
     /** Decides what survives a power loss; null for the strict model. */
     private @Nullable LinuxFileSystem linux;
 
-    /** Tells the time of day in milliseconds; null where nobody asks when a file was changed. */
+    /** Returns the time of day in milliseconds; null if file times are not needed. */
     @Nullable
     LongSupplier timeOfDay;
 
-    /** The files of which something may still be lost, and perhaps some others. */
+    /** The files that have unsettled changes, and possibly some others. */
     private final TreeMap<Long, SimFile> unsettled = new TreeMap<>();
 
-    /** Those of them of which a sync has decided something: a program may leave many others behind, which it deleted without one. */
+    /** The unsettled files that have been synced. A program may leave many others behind, which it deleted without a sync. */
     private final TreeMap<Long, SimFile> decided = new TreeMap<>();
 
-    /** What the last crash took of each file, in words, where the trace is told. */
+    /** Describes what each file lost in the last crash; empty unless the run is traced. */
     final List<String> lost = new ArrayList<>();
 
     private int incarnation;
     private long nextNodeId;
 
-    /** Ends of syncs that held and decided something, and that are not settled yet, in order. */
+    /** The end times of the successful syncs that are not settled yet, in order. */
     private final ArrayDeque<Long> pendingSyncs = new ArrayDeque<>();
 
-    /** Settled syncs, and crashes. */
+    /** Counts settled syncs, write-backs and crashes. */
     private long settledVersion;
 
     /** Nothing is written back without a sync before this time. */
     private long nextWriteBack;
 
-    /** The first damage that running code does not see yet: jobs see what came before they began. */
+    /** The time of the first corruption that programs do not see yet. A job sees only corruption from before its start. */
     private long unseenSince = Long.MAX_VALUE;
 
     DiskCalls(World world, long diskId, DiskClock clock) {
@@ -69,7 +69,7 @@ final class DiskCalls {
         names = new DirectoryTree();
     }
 
-    /** Those of a fork. */
+    /** Creates the state of a fork. */
     DiskCalls(DiskCalls origin, DiskFaults faults) {
         world = origin.world;
         diskId = origin.diskId;
@@ -85,7 +85,7 @@ final class DiskCalls {
         findUnsettled();
     }
 
-    /** Of the files that can still be reached. */
+    /** Rebuilds the sets of unsettled files from the files that are still reachable. */
     private void findUnsettled() {
         unsettled.clear();
         names.files().stream().filter(SimFile::isUnsettled).forEach(file -> unsettled.put(file.id, file));
@@ -129,7 +129,7 @@ final class DiskCalls {
         return incarnation;
     }
 
-    /** Files opened before are no longer usable. */
+    /** Invalidates all open files and watches. */
     void nextIncarnation() {
         incarnation++;
         watches.clear();
@@ -139,7 +139,7 @@ final class DiskCalls {
         verify(opened == incarnation, "%s was opened by incarnation %s, now is %s", name, opened, incarnation);
     }
 
-    /** Begins a call. Returns when. */
+    /** Begins a call and returns its start time. */
     long begin(String what, String name) {
         long start = clock.begin(what, name);
         settle();
@@ -152,19 +152,19 @@ final class DiskCalls {
         return start;
     }
 
-    /** Running code will find damage, once it begins something new. */
+    /** Makes new corruption visible to the jobs that start from now on. */
     void damaged() {
         unseenSince = Math.min(unseenSince, world.now());
     }
 
-    /** How many bytes the files hold that can be seen. */
+    /** Returns the space that the visible files take. */
     long used() {
         TreeMap<Long, SimFile> files = new TreeMap<>(); // some may have several names
         names.byPath(false).values().forEach(file -> files.put(file.id, file));
         return files.values().stream().mapToLong(SimFile::allocated).sum();
     }
 
-    /** A call has changed the contents of a file, and was over at a time. */
+    /** Records that a call with the given end time has changed the contents of a file. */
     void changed(SimFile file, long end) {
         unsettled.put(file.id, file);
         touch(file, end);
@@ -233,7 +233,7 @@ final class DiskCalls {
         }
     }
 
-    /** A call has changed a file or a directory, and was over at a time. */
+    /** Updates the modification time of a file or directory. */
     void touch(Node node, long end) {
         LongSupplier clockOnTheWall = timeOfDay;
         if (clockOnTheWall != null) {
@@ -241,7 +241,7 @@ final class DiskCalls {
         }
     }
 
-    /** A new node has all its times from the call that makes it. */
+    /** Sets the times and permissions of a new node. */
     void created(Node node, long end, int permissions) {
         LongSupplier clockOnTheWall = timeOfDay;
         long millis = clockOnTheWall == null ? 0 : clockOnTheWall.getAsLong();
@@ -292,7 +292,7 @@ final class DiskCalls {
         }
     }
 
-    /** Settles what is durable by the world's clock, which no crash can precede any more. */
+    /** Settles the changes that are durable at the world's time. No crash can precede that time any more. */
     void settle() {
         boolean any = rules.writesBack() && world.now() >= nextWriteBack && writeBack(world.now());
         if (linux != null && linux.advance(world.now())) {
@@ -310,7 +310,7 @@ final class DiskCalls {
         }
     }
 
-    /** Settles a file. Returns whether nothing is left of what syncs have decided. */
+    /** Settles a file. Returns whether all its synced changes are settled. */
     private boolean isSettled(SimFile file) {
         file.settle(world.now());
         if (!file.isUnsettled()) {
@@ -319,7 +319,7 @@ final class DiskCalls {
         return !file.isDecided();
     }
 
-    /** Writes back what is due at a time. Returns whether there may have been something. */
+    /** Writes back the changes that are due under the strict model. Returns whether there may have been any. */
     private boolean writeBack(long time) {
         nextWriteBack = time + rules.writebackNanos() / 6;
         settledVersion++;
@@ -386,7 +386,7 @@ final class DiskCalls {
         nextIncarnation();
     }
 
-    /** As {@link SimDisk#durableVersion}. */
+    /** See {@link SimDisk#durableVersion}. */
     long durableVersion(long time) {
         long version = settledVersion;
         for (long end : pendingSyncs) {

@@ -299,7 +299,8 @@ abstract class LinuxFileSystem {
             log(inode.id, false);
         }
         inode.write(offset, bytes);
-        if (inode.isInFlight(offset, offset + bytes.length) && draws(inode, "race").chance(0.5)) {
+        if (inode.isInFlight(offset, offset + bytes.length)
+                && draws(inode, "race").chance(0.5)) {
             inode.refreshInFlight();
         }
         workUntilSweep -= bytes.length / Inode.PAGE;
@@ -361,7 +362,8 @@ abstract class LinuxFileSystem {
     private void startWriteBack(Inode inode) {
         if (submit(inode, page -> true)) {
             long id = inode.id;
-            long nanos = timing.draw(DiskCall.SYNC, 0, draws(inode, "latency")) + (inode.bytesInFlight() >> 10) * timing.nanosPerKib();
+            long nanos = timing.draw(DiskCall.SYNC, 0, draws(inode, "latency"))
+                    + (inode.bytesInFlight() >> 10) * timing.nanosPerKib();
             long end = Math.max(inode.writtenAt, now + nanos);
             inode.writtenAt = end;
             schedule(end, fs -> {
@@ -380,7 +382,9 @@ abstract class LinuxFileSystem {
         Draws draws = draws(inode, "folio");
         int order = draws.chance(0.5) ? 0 : draws.nextInt(1, FOLIO_ORDER_MAX + 1);
         await(inode);
-        submit(inode, page -> page >> order >= firstPage >> order && page >> order <= lastPage >> order && wanted.test(page));
+        submit(
+                inode,
+                page -> page >> order >= firstPage >> order && page >> order <= lastPage >> order && wanted.test(page));
         await(inode);
     }
 

@@ -4,8 +4,8 @@ import dev.ariadne.sim.world.Draws;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What survives a power failure beyond what is certain. Whole files often fare alike, so now and then a file loses all it can or
- * nothing; otherwise each of its sectors is drawn apart.
+ * Chooses which uncertain changes survive a power loss, and counts the lost ones. A quarter of the files lose all such changes, a quarter
+ * lose none, and in the others each sector or block is chosen independently.
  */
 final class Survival {
     private final @Nullable Draws draws;
@@ -18,12 +18,12 @@ final class Survival {
         this.draws = draws;
     }
 
-    /** Only what is certain survives. */
+    /** Returns the worst case, in which only durable changes survive. */
     static Survival worst() {
         return new Survival(null);
     }
 
-    /** Whether it is a real power failure, and not what an oracle imagines. */
+    /** Returns whether this is an actual power loss, and not an oracle's worst case. */
     boolean isDrawn() {
         return draws != null;
     }
@@ -32,12 +32,12 @@ final class Survival {
         return lost;
     }
 
-    /** Turns to the next file, or to the directory. */
+    /** Moves on to the next file, or to the directories. */
     void next() {
         mood = draws == null ? 0 : draws.nextInt(4);
     }
 
-    /** How many of {@code count} changes in a row survive, where the first {@code certain} must. */
+    /** Returns how many of {@code count} consecutive changes survive. The first {@code certain} always do. */
     int prefix(int certain, int count) {
         int survive = draw(certain, count);
         lost += count - survive;

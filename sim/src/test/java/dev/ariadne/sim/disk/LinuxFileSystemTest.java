@@ -59,7 +59,8 @@ class LinuxFileSystemTest {
         "XFS, 29900, ''", "XFS, 30100, a=", "XFS, 59900, a=", "XFS, 60100, a=100n"
     })
     void the_journal_and_the_flusher_run_on_timers(DiskModel model, long millis, String outcome) {
-        assertThat(outcomes(model, "open f a; write f 0 100 n; sleep " + millis)).containsExactly(outcome);
+        assertThat(outcomes(model, "open f a; write f 0 100 n; sleep " + millis))
+                .containsExactly(outcome);
     }
 
     @ParameterizedTest

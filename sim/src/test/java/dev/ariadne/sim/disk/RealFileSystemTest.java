@@ -50,7 +50,8 @@ class RealFileSystemTest {
 
     private static boolean allows(DiskModel model, String script, String outcome) {
         return LongStream.range(0, SEEDS)
-                .mapToObj(seed -> new FileScript(model, seed).runWithPauses(script).losePower())
+                .mapToObj(seed ->
+                        new FileScript(model, seed).runWithPauses(script).losePower())
                 .anyMatch(outcome::equals);
     }
 
@@ -69,7 +70,8 @@ class RealFileSystemTest {
         // The mount disappears with its namespace, even if the process is killed.
         Process process = new ProcessBuilder(
                         "unshare", "--mount", "python3", runner.toString(), model.label(), directory.toString())
-                .redirectInput(Files.write(directory.resolve("scripts"), scripts).toFile())
+                .redirectInput(
+                        Files.write(directory.resolve("scripts"), scripts).toFile())
                 .redirectOutput(outcomes.toFile())
                 .redirectError(errors.toFile())
                 .start();

@@ -87,7 +87,8 @@ final class ScriptGenerator {
             }
             case 6 -> close(handle);
             default -> {
-                // The model's device serves requests in order. A real kernel under load can finish them in another order.
+                // The model's device serves requests in order. A real kernel under load can finish them in another
+                // order.
                 steps.add("wait");
                 steps.add((draws.chance(0.6) ? "fsync " : "fdatasync ") + handle);
             }
