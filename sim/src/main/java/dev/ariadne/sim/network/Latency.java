@@ -3,14 +3,14 @@ package dev.ariadne.sim.network;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How long messages take, in nanoseconds, as the quantile function of their distribution: one uniform draw gives one delay. So every
- * message takes one draw whatever the distribution, and another distribution leaves lucky messages lucky. All delays are bounded.
+ * A bounded distribution of message delays in nanoseconds, defined by its quantile function. Each message consumes exactly one uniform random
+ * number under any distribution, so changing the distribution does not change a message's quantile.
  */
 public sealed interface Latency {
-    /** The delay that a share of the messages, from 0 to below 1, does not exceed. */
+    /** Returns the delay at the given quantile, from 0 (inclusive) to 1 (exclusive). */
     long nanos(double share);
 
-    /** Every message takes as long. */
+    /** The same delay for every message. */
     record Constant(long nanos) implements Latency {
         public Constant {
             checkNanos(nanos);
@@ -22,7 +22,7 @@ public sealed interface Latency {
         }
     }
 
-    /** Every delay in a range is as likely. */
+    /** A uniform distribution over a range of delays. */
     record Uniform(long minNanos, long maxNanos) implements Latency {
         public Uniform {
             checkRange(minNanos, maxNanos);
@@ -34,7 +34,7 @@ public sealed interface Latency {
         }
     }
 
-    /** A least delay, and on it what an exponential distribution adds, cut off at the longest delay. */
+    /** A minimum delay plus an exponentially distributed delay, capped at a maximum. */
     record Exponential(long minNanos, long meanAddedNanos, long maxNanos) implements Latency {
         public Exponential {
             checkRange(minNanos, maxNanos);
@@ -48,9 +48,9 @@ public sealed interface Latency {
     }
 
     /**
-     * A bounded Pareto distribution: of the messages slower than some delay, a fixed part is slower than twice that delay.
+     * A bounded Pareto distribution: a fixed fraction of the messages that exceed some delay also exceed twice that delay.
      *
-     * @param alpha how fast the tail thins out; at 1 or less the mean comes from the tail
+     * @param alpha how fast the tail decays; at 1 or less, the tail dominates the mean
      */
     record HeavyTail(long minNanos, double alpha, long maxNanos) implements Latency {
         public HeavyTail {
@@ -66,7 +66,7 @@ public sealed interface Latency {
         }
     }
 
-    /** Two ways that messages take: usually the one, with some probability the other. */
+    /** A mixture that uses {@code other} with probability {@code otherChance}, and {@code usual} otherwise. */
     record Bimodal(Latency usual, Latency other, double otherChance) implements Latency {
         public Bimodal {
             checkArgument(otherChance >= 0 && otherChance <= 1, "otherChance must be from 0 to 1, is %s", otherChance);
@@ -81,7 +81,7 @@ public sealed interface Latency {
         }
     }
 
-    /** The largest share; what rounding would lift to 1 is taken back to it. */
+    /** The largest valid quantile. Values that round up to 1 are clamped to it. */
     double BELOW_ONE = 1 - 0x1.0p-53;
 
     private static void checkNanos(long nanos) {

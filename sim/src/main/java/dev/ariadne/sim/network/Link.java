@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction between two endpoints. Every message takes one draw from each stream, whether or not a fault makes use of it, so that
- * the n-th message of a link meets the same chance whatever faults there are.
+ * One direction between two endpoints. Every message consumes one number from each random stream, even if no fault uses it, so the n-th
+ * message on a link gets the same random numbers under any faults.
  */
 final class Link {
     private static final long SECOND = 1_000_000_000;
@@ -15,26 +15,26 @@ final class Link {
     final int from;
     final int to;
 
-    /** Its own quality; null while it has that of all. */
+    /** The quality override for this link; null if it uses the common quality. */
     @Nullable
     LinkQuality own;
 
-    /** The quality in force. */
+    /** The effective quality. */
     LinkQuality quality;
 
-    /** How many cuts are in force; the link carries nothing while there is one. */
+    /** The number of active cuts. The link drops all messages while it is positive. */
     int cuts;
 
-    /** How many clogs are in force; the link holds what arrives while there is one. */
+    /** The number of active clogs. The link holds arriving messages while it is positive. */
     int clogs;
 
-    /** What a clog holds, or held and is now being delivered, in order of arrival. */
+    /** The messages that a clog has held and that are not delivered yet, in order of arrival. */
     final ArrayDeque<Message> held = new ArrayDeque<>();
 
-    /** Whether the delivery of the first of these is scheduled. */
+    /** Whether the delivery of the first held message is scheduled. */
     boolean releasing;
 
-    /** Grows with every reset; a message of an earlier connection is lost. */
+    /** Incremented by every reset. Messages sent under an earlier value are dropped. */
     int connection;
 
     // Counters, see NetworkCounters.
@@ -49,7 +49,7 @@ final class Link {
     long reset;
     long unreceived;
 
-    /** When the last message has got on its way, if the link is slow. */
+    /** The time at which the last queued message departs, if the bandwidth is limited. */
     private long busyUntil;
 
     private long lastArrival;
@@ -73,7 +73,7 @@ final class Link {
         corruptWhere = world.draws("net.corrupt-where", from, to);
     }
 
-    /** The fate of the next message, as the network of this moment would have it. */
+    /** Decides the random delay and faults of the next message, using the current quality. */
     Fate next() {
         long nanos = quality.latency().nanos(delay.nextDouble());
         boolean twice = duplicate.chance(quality.duplicate());
@@ -83,7 +83,7 @@ final class Link {
         return new Fate(nanos, loss.chance(quality.loss()), twice ? secondAfter : -1, damaged, where);
     }
 
-    /** Takes a message into the queue of a slow link. Returns when it gets on its way, or −1 if the queue is full. */
+    /** Queues a message for transmission. Returns its departure time, or −1 if the queue is full. */
     long depart(long now, int bytes) {
         long perSecond = quality.bytesPerSecond();
         if (perSecond == 0) {
@@ -98,7 +98,7 @@ final class Link {
         return busyUntil;
     }
 
-    /** When a message arrives that would, left alone, arrive at a time. */
+    /** Returns a message's arrival time, which is later than the given time if the link must preserve order. */
     long arrival(long time) {
         if (!quality.inOrder()) {
             return time;
@@ -117,7 +117,7 @@ final class Link {
         final byte[] bytes;
         final String label;
 
-        /** The event that it arrived with, for a trace that keeps a chronicle. */
+        /** The trace event of the message's arrival, if the trace keeps a chronicle. */
         final int cause;
 
         Message(byte[] bytes, String label, int cause) {
@@ -128,8 +128,8 @@ final class Link {
     }
 
     /**
-     * @param secondAfter how long after the first a duplicate arrives, negative for none
-     * @param where picks the byte that is damaged, and how
+     * @param secondAfter the delay between the original and its duplicate; negative if there is no duplicate
+     * @param where random bits that select the corrupted byte and its new value
      */
     record Fate(long delay, boolean isLost, long secondAfter, boolean isDamaged, long where) {}
 }

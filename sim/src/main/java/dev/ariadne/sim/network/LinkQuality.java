@@ -3,15 +3,16 @@ package dev.ariadne.sim.network;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How well one direction of a link works. Messages overtake one another wherever their delays differ, unless the link keeps order.
+ * The latency, bandwidth and fault rates of one direction of a link. Messages with different delays can overtake each other unless {@code
+ * inOrder} is set.
  *
- * @param latency how long a message takes once it is on its way
- * @param loss probability that a message is lost
- * @param duplicate probability that a message arrives a second time, up to {@code duplicateNanos} after the first
- * @param corrupt probability that one byte of a message arrives changed
- * @param bytesPerSecond how fast messages get on their way, one after the other; 0 for no limit
- * @param queueBytes how much may wait to get on its way; a message that does not fit behind others is dropped. 0 for no limit
- * @param inOrder whether no message overtakes another; duplicates do all the same
+ * @param latency the delay between a message's departure and its arrival
+ * @param loss the probability that a message is lost
+ * @param duplicate the probability that a message arrives a second time, up to {@code duplicateNanos} after the first
+ * @param corrupt the probability that one byte of a message is changed
+ * @param bytesPerSecond the bandwidth, at which messages depart one at a time; 0 for no limit
+ * @param queueBytes the capacity of the send queue, or 0 for no limit; a message that does not fit behind queued messages is dropped
+ * @param inOrder whether messages arrive in the order in which they were sent; duplicates can still arrive out of order
  */
 public record LinkQuality(
         Latency latency,
@@ -22,7 +23,7 @@ public record LinkQuality(
         long bytesPerSecond,
         int queueBytes,
         boolean inOrder) {
-    /** A local network on a good day: 100 to 300 µs, one message in a hundred up to 5 ms late. */
+    /** A healthy local network: delays are 100 to 300 µs, and 1% of messages are up to 5 ms late. */
     public static final LinkQuality GOOD = of(
             new Latency.Bimodal(new Latency.Uniform(100_000, 300_000), new Latency.Uniform(100_000, 5_300_000), 0.01));
 
@@ -35,7 +36,7 @@ public record LinkQuality(
         checkProbability("corrupt", corrupt);
     }
 
-    /** A link that does nothing worse than take its time. */
+    /** Returns a quality with the given latency, no faults and unlimited bandwidth. */
     public static LinkQuality of(Latency latency) {
         return new LinkQuality(latency, 0, 0, 1_000_000_000, 0, 0, 0, false);
     }

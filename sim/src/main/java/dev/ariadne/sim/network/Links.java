@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The links by sender, then by receiver; each is made when it is first used. */
+/** The table of links, indexed by sender and then by receiver. Each link is created on first use. */
 final class Links {
     private final Maker maker;
     private @Nullable Link[][] rows = new @Nullable Link[0][];
@@ -37,7 +37,7 @@ final class Links {
         return link;
     }
 
-    /** By sender, then by receiver. */
+    /** Visits the links in order of sender, then of receiver. */
     void forEach(Consumer<Link> action) {
         for (@Nullable Link[] row : rows) {
             if (row == null) {
@@ -51,7 +51,7 @@ final class Links {
         }
     }
 
-    /** Makes a link, or refuses its ends. */
+    /** Creates a link, or throws if an endpoint is invalid. */
     @FunctionalInterface
     interface Maker {
         Link make(int from, int to);

@@ -1,15 +1,16 @@
 package dev.ariadne.sim.network;
 
 /**
- * What became of messages so far, of one direction of a link or of all. A duplicate is counted where it is made and where it ends.
+ * Counts messages by outcome, for one direction of a link or for the whole network. A duplicate is counted in {@code duplicated} and again
+ * under its final outcome.
  *
- * @param corrupted had a byte changed; counted again where they end
- * @param lost by chance
- * @param overflowed did not fit into the queue of a slow link
- * @param held by a clogged link; counted again where they end
- * @param cutOff by a cut, when they were sent or when they would have arrived
- * @param reset were under way when the connection was reset
- * @param unreceived found nobody at their destination
+ * @param corrupted had a byte changed; also counted under their final outcome
+ * @param lost dropped by random loss
+ * @param overflowed did not fit into the queue of a link with limited bandwidth
+ * @param held held by a clogged link; also counted under their final outcome
+ * @param cutOff dropped because the link was cut when they were sent or when they would have arrived
+ * @param reset in flight when the connection was reset
+ * @param unreceived arrived at an endpoint without a receiver
  */
 public record NetworkCounters(
         long sent,
@@ -24,7 +25,7 @@ public record NetworkCounters(
         long unreceived) {
     static final NetworkCounters NONE = new NetworkCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** Messages that have not ended yet. */
+    /** Returns the number of messages in flight. */
     public long underWay() {
         return sent + duplicated - delivered - lost - overflowed - cutOff - reset - unreceived;
     }

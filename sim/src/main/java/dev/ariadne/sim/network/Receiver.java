@@ -1,16 +1,16 @@
 package dev.ariadne.sim.network;
 
-/** The receiving end of the network. */
+/** Handles the messages that arrive at an endpoint. */
 @FunctionalInterface
 public interface Receiver {
-    /** Takes a message; the bytes are the receiver's own. */
+    /** Handles a message. The receiver owns the array. */
     void receive(int from, byte[] message);
 
-    /** Whether it does not matter on which thread of the JVM it is called, as long as one call waits for the other. */
+    /** Returns whether the receiver may be called on any JVM thread, provided that calls do not overlap. */
     default boolean runsOnAnyThread() {
         return false;
     }
 
-    /** Hears that the connection with another endpoint was reset: what was under way between the two is lost. */
+    /** Called when the connection with a peer was reset. Messages in flight between the two endpoints are lost. */
     default void disconnected(int peer) {}
 }

@@ -14,21 +14,20 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of datagrams between endpoints, which are small numbers. Bytes are copied at the door, so no two endpoints ever share an
- * object.
+ * A datagram network whose endpoints are small integers. Messages are copied when they are sent, so endpoints never share an object.
  *
- * <p>A message is dropped if its link is cut when it is sent or when it would arrive, if it does not fit into the queue of a slow link,
- * if the connection is reset while it is under way, and if nobody is registered when it arrives.
+ * <p>A message is dropped if its link is cut when it is sent or when it would arrive, if it does not fit into the link's send queue, if the
+ * connection is reset while it is in flight, or if no receiver is registered when it arrives.
  */
 public final class SimNetwork {
-    /** Endpoints are numbered below this. */
+    /** The exclusive upper bound of endpoint numbers. */
     public static final int ENDPOINTS_MAX = 1 << 16;
 
     private final World world;
     private LinkQuality defaultQuality = LinkQuality.GOOD;
     private @Nullable Function<byte[], String> describe;
 
-    /** Links between ends that pass begin with the quality of the last {@link #restore}, the others with the default. */
+    /** Selects the endpoints of the last {@link #restore}. Links between them use the restored quality, and other links use the default. */
     private IntPredicate restored = end -> false;
 
     private LinkQuality restoredQuality = LinkQuality.GOOD;
@@ -43,7 +42,7 @@ public final class SimNetwork {
         this.world = world;
     }
 
-    /** Connects an endpoint, or gives it another receiver. */
+    /** Sets or replaces the receiver of an endpoint. */
     public void register(int endpoint, Receiver receiver) {
         checkEndpoint(endpoint);
         if (endpoint >= receivers.length) {
@@ -52,7 +51,7 @@ public final class SimNetwork {
         receivers[endpoint] = receiver;
     }
 
-    /** Disconnects an endpoint: what arrives from now on is dropped. */
+    /** Removes the receiver of an endpoint. Messages that arrive afterwards are dropped. */
     public void unregister(int endpoint) {
         checkEndpoint(endpoint);
         if (endpoint < receivers.length) {
@@ -78,7 +77,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Describes messages in a trace that is told, in more words than their label. */
+    /** Sets a function that describes messages in more detail than their labels. It is called only when tracing is on. */
     public void describeWith(Function<byte[], String> describe) {
         this.describe = describe;
     }
@@ -123,7 +122,7 @@ public final class SimNetwork {
         world.scheduleOutcome(time, new Delivery(link, link.connection, message, label));
     }
 
-    /** A message that arrives. */
+    /** The arrival of a message. */
     private final class Delivery implements MovableEvent {
         private final Link link;
         private final int connection;
@@ -179,7 +178,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Delivers what a clog held, each message as an event of its own; whoever arrives meanwhile waits behind them. */
+    /** Delivers the messages that a clog held, each as a separate event. Messages that arrive meanwhile queue behind them. */
     private void release(Link link) {
         if (link.releasing || link.clogs > 0 || link.held.isEmpty()) {
             return;
@@ -212,21 +211,21 @@ public final class SimNetwork {
                         words == null ? label : words.apply(message));
     }
 
-    /** Sets the quality of all links, present and future, but those that have one of their own. */
+    /** Sets the common quality, which applies to all existing and future links that have no override. */
     public void quality(LinkQuality quality) {
         defaultQuality = quality;
         restored = end -> false;
         links.forEach(this::useQuality);
     }
 
-    /** Gives one direction between two endpoints a quality of its own. */
+    /** Overrides the quality of one direction between two endpoints. */
     public void quality(int from, int to, LinkQuality quality) {
         Link link = link(from, to);
         link.own = quality;
         useQuality(link);
     }
 
-    /** Gives one direction between two endpoints the quality of all others again. */
+    /** Removes the quality override of one direction between two endpoints. */
     public void commonQuality(int from, int to) {
         Link link = link(from, to);
         link.own = null;
@@ -246,12 +245,12 @@ public final class SimNetwork {
         return link(from, to).quality;
     }
 
-    /** Cuts one direction between two endpoints. Cuts add up: each needs a mend of its own. */
+    /** Cuts one direction between two endpoints. Cuts are counted, so each needs its own call to {@link #mend}. */
     public void cut(int from, int to) {
         link(from, to).cuts++;
     }
 
-    /** Takes back one cut of one direction between two endpoints. */
+    /** Removes one cut from one direction between two endpoints. */
     public void mend(int from, int to) {
         Link link = link(from, to);
         checkArgument(link.cuts > 0, "link %s>%s is not cut", from, to);
@@ -259,14 +258,14 @@ public final class SimNetwork {
     }
 
     /**
-     * Holds back what arrives in one direction between two endpoints, until it is unclogged: then it is delivered in the order in which
-     * it arrived. Clogs add up.
+     * Holds the messages that arrive in one direction between two endpoints. They are delivered in order of arrival once every clog has been
+     * removed with {@link #unclog}.
      */
     public void clog(int from, int to) {
         link(from, to).clogs++;
     }
 
-    /** Takes back one clog of one direction between two endpoints. */
+    /** Removes one clog from one direction between two endpoints. */
     public void unclog(int from, int to) {
         Link link = link(from, to);
         checkArgument(link.clogs > 0, "link %s>%s is not clogged", from, to);
@@ -274,7 +273,7 @@ public final class SimNetwork {
         release(link);
     }
 
-    /** Resets the connection between two endpoints: all that is under way, both ways, is lost, and both hear of it. */
+    /** Resets the connection between two endpoints. Messages in flight in both directions are lost, and both endpoints are notified. */
     public void reset(int one, int other) {
         dropUnderWay(link(one, other));
         dropUnderWay(link(other, one));
@@ -299,7 +298,8 @@ public final class SimNetwork {
     }
 
     /**
-     * Takes back all cuts and clogs of the links, present and future, of which both ends pass, and gives these links a quality.
+     * Removes all cuts and clogs from the links whose endpoints both match the predicate, and sets their quality. The quality also applies to
+     * matching links that are created later.
      */
     public void restore(IntPredicate ends, LinkQuality quality) {
         restored = ends;
@@ -323,14 +323,14 @@ public final class SimNetwork {
         return link(from, to).cuts > 0;
     }
 
-    /** What became of all messages. */
+    /** Returns the counters of the whole network. */
     public NetworkCounters counters() {
         NetworkCounters[] sum = {NetworkCounters.NONE};
         links.forEach(link -> sum[0] = sum[0].plus(link.counters()));
         return sum[0];
     }
 
-    /** What became of the messages in one direction between two endpoints. */
+    /** Returns the counters of one direction between two endpoints. */
     public NetworkCounters counters(int from, int to) {
         return link(from, to).counters();
     }

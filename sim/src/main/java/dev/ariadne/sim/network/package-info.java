@@ -1,6 +1,7 @@
 /**
- * A network of datagrams that may be late, lost, repeated, reordered, damaged, cut off, held back or crowded out, each by draws of its
- * own. Connections exist only in that they may be reset, which loses what is under way and tells both ends.
+ * A datagram network that can delay, lose, duplicate, reorder and corrupt messages, each with a separate random stream where chance is
+ * involved. Links can be cut, clogged or limited in bandwidth. Connections are modelled only by resets, which drop the messages in flight and
+ * notify both endpoints.
  */
 @NullMarked
 package dev.ariadne.sim.network;

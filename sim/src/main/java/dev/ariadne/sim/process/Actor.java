@@ -8,9 +8,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A worker that is busy until its batch is done. Between waking up and working lies a short hand-off, as between two threads; the
- * batch is fixed when the actor wakes and stamped from the end of the hand-off on, but its code may really run at any moment of it
- * ({@link Supervisor#runJobsAt}). That makes no difference unless the actor shares state with the loop.
+ * A worker that processes jobs in batches. A short hand-off delay, as between two threads, separates its wake-up from its work. The batch is
+ * fixed at the wake-up, and its timestamps start at the end of the hand-off. Its code may actually run at any point of the hand-off ({@link
+ * Supervisor#runJobsAt}), which is observable only if the actor shares state with the event loop.
  */
 final class Actor<J, A> {
     private final Incarnation incarnation;
@@ -20,10 +20,10 @@ final class Actor<J, A> {
     private final Draws handOff;
     private List<J> queue = new ArrayList<>();
 
-    /** Whether it works, or is about to wake up. */
+    /** Whether the actor is working or about to wake up. */
     private boolean busy;
 
-    /** What brought about the last job. */
+    /** The trace event that caused the latest job. */
     private int cause;
 
     Actor(Incarnation incarnation, String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer) {

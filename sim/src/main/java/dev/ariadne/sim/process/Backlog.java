@@ -2,7 +2,9 @@ package dev.ariadne.sim.process;
 
 import java.util.ArrayDeque;
 
-/** The events that a slow process has not got round to. Each event keeps it busy for a while, and the next ones wait in order. */
+/**
+ * The queue of events that a slow process has not handled yet. Each event keeps the process busy for a while, and later events wait in order.
+ */
 final class Backlog {
     private final Incarnation incarnation;
     private final ArrayDeque<Runnable> events = new ArrayDeque<>();
@@ -12,12 +14,11 @@ final class Backlog {
         this.incarnation = incarnation;
     }
 
-    /** Whether an event can be handled now. */
+    /** Returns whether an event can be handled immediately. */
     boolean isClear(long now) {
         return events.isEmpty() && now >= busyUntil;
     }
 
-    /** Takes an event that has to wait. */
     void add(Runnable event) {
         events.add(event);
         if (events.size() == 1) {
@@ -25,7 +26,7 @@ final class Backlog {
         }
     }
 
-    /** An event was handled that keeps the process busy until a time. */
+    /** Marks the process as busy until the given time. */
     void busyUntil(long time) {
         busyUntil = time;
     }
@@ -36,7 +37,7 @@ final class Backlog {
             return;
         }
         events.element().run();
-        events.remove(); // only now, so that what came meanwhile has waited behind it
+        events.remove(); // Removed last, so that events added meanwhile queue behind it.
         if (!events.isEmpty()) {
             incarnation.at(Math.max(busyUntil, incarnation.worldNow()), this::catchUp);
         }

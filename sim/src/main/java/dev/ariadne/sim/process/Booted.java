@@ -5,35 +5,35 @@ import org.jspecify.annotations.Nullable;
 /** A running incarnation of a program. */
 @FunctionalInterface
 public interface Booted {
-    /** Takes a message from the network. */
+    /** Handles a message from the network. */
     void receive(int from, byte[] message);
 
-    /** Hears that the connection with another endpoint was reset: what was under way between the two is lost. */
+    /** Called when the connection with a peer was reset. Messages in flight between the two endpoints are lost. */
     default void disconnected(int peer) {}
 
-    /** Is asked to end in order, as an operating system does. Returns false if it knows no other end than a crash. */
+    /** Requests a graceful shutdown, like SIGTERM. Returns false if the program does not support one. */
     default boolean stop() {
         return false;
     }
 
     /**
-     * Hears that the process ends while its machine goes on, before it hears that it is over. What an operating system says for a
-     * process that is no more can still be sent.
+     * Called before {@link #ended} if the process ends but its machine stays up. The program can still send the packets that an operating
+     * system sends for a terminated process.
      *
-     * @return answers whoever sends something until the process is up again; null for silence
+     * @return the deputy that responds to messages until the process restarts, or null to drop them
      */
     default @Nullable Deputy leaves() {
         return null;
     }
 
-    /** Hears that the incarnation is over, however it ended. Nothing it does from now on has an effect. */
+    /** Called when the incarnation has ended, for any reason. Its later actions have no effect. */
     default void ended() {}
 
-    /** Whether it does not matter on which thread of the JVM its events run, as long as one waits for the other. */
+    /** Returns whether the program's events may run on any JVM thread, provided that they run one at a time. */
     default boolean runsOnAnyThread() {
         return false;
     }
 
-    /** Runs when the boot is over, before anything else. */
+    /** Called when the boot has finished, before any other event. */
     default void started() {}
 }

@@ -2,9 +2,9 @@ package dev.ariadne.sim.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** Answers for a process that is down, as its operating system does while the machine is up. */
+/** Responds to messages for a terminated process, as the operating system does while the machine is up. */
 @FunctionalInterface
 public interface Deputy {
-    /** The answer to a message, or null for silence. */
+    /** Returns the response to a message, or null to send none. */
     byte @Nullable [] answer(byte[] message);
 }

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.process;
 
-/** Unwinds the code of a process that has halted. An error, so that code under test does not take it for a failure of its own. */
+/**
+ * Unwinds the stack of a halted process. It is an {@link Error} so that the code under test does not handle it as one of its own exceptions.
+ */
 final class HaltError extends Error {
     private static final long serialVersionUID = 1;
 

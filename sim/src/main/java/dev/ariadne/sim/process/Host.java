@@ -8,17 +8,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * All that one incarnation of a process may touch. It is the incarnation's own: once that is dead, nothing done with it has any
- * effect.
+ * A program's only access to the simulation. Each incarnation has its own host, and calls on the host of a dead incarnation have no effect.
  */
 public interface Host {
-    /** The number of the process, which is also its endpoint in the network. */
+    /** Returns the process id, which is also the process's network endpoint. */
     int id();
 
-    /** How often the process has been booted, this time included. */
+    /** Returns how many times the process has booted, including this boot. */
     int incarnation();
 
-    /** The local monotonic clock, in nanoseconds since an arbitrary origin. It may drift, and be frozen. */
+    /** Returns the local monotonic time, in nanoseconds since an arbitrary origin. The clock may drift or freeze. */
     long now();
 
     /** Runs an action once the local clock has advanced by a delay. */
@@ -28,35 +27,35 @@ public interface Host {
     void send(int to, byte[] message, String label);
 
     /**
-     * The disk of the process. Its calls block, so that they are for the boot of a program and for actors ({@link #startActor}), and refused on
-     * the loop that handles messages and timers.
+     * Returns the disk of the process. Disk calls block, so they are allowed only during the boot and in actors ({@link #startActor}). They
+     * are rejected on the event loop, which handles messages and timers.
      */
     SimDisk disk();
 
-    /** A stream of draws for a purpose, new with every incarnation. */
+    /** Returns the random stream with the given label. Each incarnation gets different random numbers. */
     Draws draws(String label);
 
     /**
-     * Whether a point, named for good, now does something rare that is allowed; see {@link dev.ariadne.sim.check.Buggify}. False unless
-     * the supervisor was given one.
+     * Returns whether the buggify point with the given stable name should now take its rare but legal path; see {@link
+     * dev.ariadne.sim.check.Buggify}. Always false unless {@link Supervisor#buggify} was called.
      */
     boolean buggify(String point);
 
     /**
-     * Starts an actor: a worker beside the loop that handles messages and timers. It takes all jobs that have queued up as one batch
-     * and is busy for as long as the batch takes on the disk; what it posts is handled on the loop at the time of posting. An actor
-     * and the loop share nothing but immutable jobs and answers, and an actor neither sends nor sets timers.
+     * Starts an actor, a worker that runs alongside the event loop. The actor takes all queued jobs as one batch, and is busy for as long as
+     * the batch's disk calls take. The loop handles each result at the simulated time at which the actor posted it. An actor must share only
+     * immutable jobs and results with the loop, and must not send messages or set timers.
      *
-     * @param name for traces and draws; each actor of an incarnation has its own
-     * @param batch takes jobs, in order, and a sink for answers
-     * @param onAnswer takes the answers one by one, in order, on the loop
-     * @return a sink for jobs, which never blocks
+     * @param name labels the actor's trace records and random streams; must be unique within the incarnation
+     * @param batch receives the jobs, in order, and a consumer for the results
+     * @param onAnswer handles the results on the loop, one at a time and in order
+     * @return a consumer that submits jobs and never blocks
      */
     <J, A> Consumer<J> startActor(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer);
 
     /**
-     * Stops this process on purpose, as one does that must not go on. Never returns: what it throws is for the simulation alone to
-     * catch. The process stays down until it is started again.
+     * Stops this process deliberately, for example after a fatal error. This method never returns: it throws an error that only the simulation
+     * may catch. The process stays down until it is restarted.
      */
     Error halt(String reason);
 }

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a process, and the host it sees. Every event of the process goes through {@link #dispatch}: it is dropped when the
- * incarnation is dead, held while it boots or is paused, and when its code throws the incarnation ends.
+ * One run of a process from boot to termination, and the {@link Host} that its program sees. Every event passes through {@link #dispatch},
+ * which drops the event if the incarnation is dead and holds it during a boot or a pause. An event that throws ends the incarnation.
  */
 final class Incarnation implements ThreadedHost, Receiver {
     final Supervisor supervisor;
@@ -32,30 +32,30 @@ final class Incarnation implements ThreadedHost, Receiver {
     private final int number;
     private final TreeSet<String> actors = new TreeSet<>();
 
-    /** Timers by local time, with one alarm in the world for the first of them. */
+    /** Timers, ordered by local time. Only the earliest has an alarm in the world's event queue. */
     private final EventQueue timers = new EventQueue();
 
-    /** Rings the first of them. */
+    /** The alarm's event, which fires the earliest timer. */
     private final MovableEvent bell = new Event(this::ring, true);
 
     private @Nullable Timer alarm;
     private long alarmAt = Long.MAX_VALUE;
 
-    /** What happened to a process that boots or is paused, in order. */
+    /** The events that arrived during a boot or a pause, in order. */
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
 
     private final Backlog backlog = new Backlog(this);
 
-    /** What jobs under way have told, to be told of those that a crash cuts short; empty where the trace is not told. */
+    /** The trace notes of running jobs, kept so that jobs interrupted by a crash appear in the trace. Empty unless tracing is on. */
     private final List<Cursor.Notes> underWay = new ArrayList<>();
 
     private boolean dead;
     private boolean paused;
 
-    /** The actor whose code runs; null on the loop. */
+    /** The name of the running actor; null on the event loop. */
     private @Nullable String actor;
 
-    /** Set by a halt, so that no code under test can catch it and live. */
+    /** Set by {@link #halt}, so that the process ends even if the code under test catches the error. */
     private @Nullable HaltError halting;
 
     private @Nullable Booted booted;
@@ -66,9 +66,9 @@ final class Incarnation implements ThreadedHost, Receiver {
         this.number = number;
     }
 
-    // Life.
+    // Lifecycle.
 
-    /** Boots the program under the cursor; the incarnation comes up at its end. */
+    /** Runs the program's boot code. The incarnation comes up at the time that the cursor has reached when the code returns. */
     void boot() {
         cursor.open(supervisor.world.now(), supervisor.world.now());
         Booted result = null;
@@ -97,12 +97,14 @@ final class Incarnation implements ThreadedHost, Receiver {
         });
     }
 
-    /** Schedules something that happens only if this incarnation is still alive, paused or not. */
+    /** Schedules an event that runs only if this incarnation is still alive, even if it is paused. */
     void at(long time, Runnable event) {
         supervisor.world.schedule(time, ifAlive(event));
     }
 
-    /** As {@link #at}, for what comes of a job: its order among events of the same time does not tell when the job was really run. */
+    /**
+     * Like {@link #at}, for an event that a job produces. Its order among simultaneous events does not depend on when the job actually ran.
+     */
     void atFromJob(long time, Runnable event) {
         supervisor.world.schedule(time, 1 + id(), ifAlive(event));
     }
@@ -115,7 +117,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         supervisor.world.schedule(time, new Event(event, true));
     }
 
-    /** Something that happens only if this incarnation is still alive. */
+    /** An event that runs only if this incarnation is still alive. */
     private final class Event implements MovableEvent {
         private final Runnable action;
         private final boolean isAnywhere;
@@ -202,19 +204,19 @@ final class Incarnation implements ThreadedHost, Receiver {
         }
     }
 
-    /** Keeps something for when the process is resumed. */
+    /** Defers an event until the process resumes. */
     void hold(Runnable event) {
         held.add(event);
     }
 
-    /** What was held happens now, each as an event of its own, before anything that comes later. */
+    /** Schedules each held event separately at the current time, ahead of any later events. */
     private void release() {
         while (!held.isEmpty()) {
             at(supervisor.world.now(), held.remove());
         }
     }
 
-    /** Tells the program that only the process ends. Returns who answers for it from now on; null if nobody does. */
+    /** Notifies the program that its process ends while the machine stays up. Returns the receiver that responds in its place, or null. */
     @Nullable
     Receiver leave() {
         Booted running = booted;
@@ -262,15 +264,15 @@ final class Incarnation implements ThreadedHost, Receiver {
         return booted;
     }
 
-    /** Why the code that just ran ends the incarnation: because it halted, or else because of what it threw, if anything. */
+    /** Returns the halt error if the code that just ran halted, or else the exception that it threw, or null. */
     @Nullable
     Throwable haltOr(@Nullable Throwable thrown) {
         HaltError halt = halting;
-        halting = null; // a job's halt is carried out only at the end of the job; until then the loop goes on
+        halting = null; // A job's halt takes effect when the job ends; the loop runs until then.
         return halt == null ? thrown : halt;
     }
 
-    // What the program sees.
+    // Host methods.
 
     @Override
     public int id() {
@@ -337,7 +339,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         throw halting;
     }
 
-    // What a program with threads sees beyond that.
+    // ThreadedHost methods.
 
     @Override
     public Trace trace() {
@@ -368,9 +370,9 @@ final class Incarnation implements ThreadedHost, Receiver {
         }
     }
 
-    // For its actors.
+    // Support for actors.
 
-    /** The world's time as running code sees it: ahead of the world during a boot or a job. */
+    /** Returns the global simulated time as the running code sees it. During a boot or a job, it is ahead of the world's clock. */
     @Override
     public long worldNow() {
         return cursor.isRunning() ? cursor.now() : supervisor.world.now();
@@ -390,7 +392,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     // Timers.
 
-    /** Sets the alarm anew after the clock has changed. */
+    /** Reschedules the alarm after the clock has changed. */
     void clockChanged() {
         alarmAt = Long.MAX_VALUE;
         if (alarm != null) {
@@ -415,7 +417,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         alarm = supervisor.world.scheduleTimer(at, bell);
     }
 
-    /** Runs the first timer that is due; further ones are events of their own. */
+    /** Fires the earliest timer. Other timers that are due fire as separate events. */
     private void ring() {
         alarmAt = Long.MAX_VALUE;
         Runnable first = timers.removeFirst();

@@ -4,8 +4,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Verify.verify;
 
 /**
- * A clock that runs too fast, too slow or not at all, and never back: a straight line from the last change of its speed. All in whole
- * numbers, so that every machine agrees.
+ * A monotonic clock that can run fast, run slow or freeze. Local time is a linear function of world time since the last change of speed. The
+ * clock uses only integer arithmetic, so that results are the same on every platform.
  */
 final class LocalClock {
     private static final long MILLION = 1_000_000;
@@ -14,14 +14,14 @@ final class LocalClock {
     private long localOrigin;
     private long ppm;
 
-    /** The local time at a time of the world not before the last change. */
+    /** Returns the local time at the given world time, which must not precede the last change of speed. */
     long at(long worldTime) {
         long elapsed = worldTime - worldOrigin;
         verify(elapsed >= 0, "clock asked for %s, before its last change at %s", worldTime, worldOrigin);
         return localOrigin + elapsed + scaled(elapsed);
     }
 
-    /** The first time of the world at which this clock shows the given local time, or never. */
+    /** Returns the earliest world time at which this clock shows the given local time, or {@code Long.MAX_VALUE} if it never will. */
     long worldTimeOf(long localTime) {
         long ahead = localTime - localOrigin;
         if (ahead <= 0) {
@@ -38,7 +38,7 @@ final class LocalClock {
         return worldOrigin + elapsed;
     }
 
-    /** Changes the speed from a time on: so many millionths faster than the world, −1,000,000 for a clock that stands still. */
+    /** Sets the drift, in parts per million, from the given world time on. A drift of −1,000,000 freezes the clock. */
     void drift(long worldTime, long newPpm) {
         checkArgument(newPpm >= -MILLION && newPpm <= MILLION, "drift of %s ppm is not in ±1,000,000", newPpm);
         localOrigin = at(worldTime);
@@ -46,7 +46,7 @@ final class LocalClock {
         ppm = newPpm;
     }
 
-    /** Lets the clock jump forward. */
+    /** Moves the clock forward. */
     void skip(long worldTime, long nanos) {
         checkArgument(nanos >= 0, "a monotonic clock cannot jump by %s", nanos);
         drift(worldTime, ppm);

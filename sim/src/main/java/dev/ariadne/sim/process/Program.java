@@ -1,11 +1,12 @@
 package dev.ariadne.sim.process;
 
-/** The software under test, as something that can be started again and again. */
+/** The software under test, which the simulation can boot any number of times. */
 @FunctionalInterface
 public interface Program {
     /**
-     * Boots an incarnation. It may use the disk, and then takes as long as the disk does: messages, timers and answers reach it from
-     * then on, and what it sends leaves then. A boot that throws has failed, and the process stays down.
+     * Boots an incarnation. The boot may use the disk, and lasts as long as its disk calls take. Messages, timers and actor results are
+     * delivered only after the boot, and messages sent during the boot leave when it ends. If this method throws, the boot fails and the
+     * process stays down.
      */
     Booted boot(Host host) throws Exception;
 }

@@ -3,9 +3,9 @@ package dev.ariadne.sim.process;
 import dev.ariadne.sim.disk.SimDisk;
 import org.jspecify.annotations.Nullable;
 
-/** A process with a disk and a clock of its own, which outlive its incarnations. */
+/** A simulated process. Its disk and its clock outlive its incarnations. */
 public final class SimProcess {
-    /** What a process is up to. */
+    /** The lifecycle state of a process. */
     public enum State {
         DOWN,
         BOOTING,
@@ -16,20 +16,20 @@ public final class SimProcess {
     final Program program;
     final LocalClock clock = new LocalClock();
 
-    /** The incarnation that boots or runs; null when down. */
+    /** The booting or running incarnation; null while the process is down. */
     @Nullable
     Incarnation current;
 
-    /** How many times longer than usual its actors take to get to work. */
+    /** Multiplies the hand-off delay of the process's actors. */
     int handOffFactor = 1;
 
-    /** How long each event keeps it busy. */
+    /** The time for which each event keeps the process busy. */
     long eventNanos;
 
-    /** By how much its wall clock has been set ahead of its monotonic one. */
+    /** The offset of the wall clock from the monotonic clock. */
     long wallClockAhead;
 
-    /** Whether faults leave it alone, because it is the test's own hand in the simulation. */
+    /** Whether the process is exempt from faults, for example because it runs test code. */
     boolean spared;
 
     long eventsHeld;
@@ -53,22 +53,22 @@ public final class SimProcess {
         return disk;
     }
 
-    /** How often it was booted. */
+    /** Returns how many times the process has booted. */
     public int incarnations() {
         return incarnations;
     }
 
-    /** By how many nanoseconds its wall clock has been set forward in all; negative if back. */
+    /** Returns the sum of all wall clock adjustments in nanoseconds, which is negative if the clock was set back. */
     public long wallClockAhead() {
         return wallClockAhead;
     }
 
-    /** Events so far that waited because it was paused. */
+    /** Returns the number of events that had to wait because the process was paused. */
     public long eventsHeld() {
         return eventsHeld;
     }
 
-    /** Events so far that waited because it was busy with earlier ones. */
+    /** Returns the number of events that had to wait because the process was busy with earlier events. */
     public long eventsDelayed() {
         return eventsDelayed;
     }
@@ -84,7 +84,7 @@ public final class SimProcess {
         return incarnation.booted() == null ? State.BOOTING : State.UP;
     }
 
-    /** What the program booted to; null while down or booting. */
+    /** Returns the running program, or null while the process is down or booting. */
     public @Nullable Booted booted() {
         Incarnation incarnation = current;
         return incarnation == null ? null : incarnation.booted();

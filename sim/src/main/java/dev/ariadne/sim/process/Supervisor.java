@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Runs processes, and does to them what the world does to machines: starts, crashes and pauses them and disturbs their clocks. */
+/** Starts, crashes and pauses simulated processes, and injects faults into their clocks. */
 public final class Supervisor {
     final World world;
     final SimNetwork network;
@@ -24,10 +24,10 @@ public final class Supervisor {
     private final TreeMap<Integer, SimProcess> processes = new TreeMap<>();
     private double jobsRunAt;
 
-    /** Decides for the programs of all processes. */
+    /** Decides which buggify points fire, for all processes. */
     Buggify buggify = Buggify.off();
 
-    /** Timers of processes that rang, ticks above all. */
+    /** The number of process timers that have fired. Most are periodic ticks. */
     long timersRung;
 
     public Supervisor(World world, SimNetwork network, SupervisorListener listener) {
@@ -36,7 +36,7 @@ public final class Supervisor {
         this.listener = listener;
     }
 
-    /** Lets points in programs fire from now on as this decides. Until then none does. */
+    /** Sets the policy for buggify points. No point fires until this method is called. */
     public void buggify(Buggify decides) {
         buggify = decides;
     }
@@ -55,25 +55,25 @@ public final class Supervisor {
         return process;
     }
 
-    /** All processes, by id. */
+    /** Returns all processes, ordered by id. */
     public Collection<SimProcess> processes() {
         return Collections.unmodifiableCollection(processes.values());
     }
 
-    /** How many timers of processes have rung, ticks above all. */
+    /** Returns the number of process timers that have fired, including periodic ticks. */
     public long timersRung() {
         return timersRung;
     }
 
     /**
-     * Has faults leave a process alone from now on, such as a client that is the test's own hand: whoever draws or carries out faults for all
-     * processes passes it over, and it is not started again when they end.
+     * Exempts a process, such as a test client, from faults. Fault generators and faults that target all processes skip it, and it is not
+     * restarted when the faults end.
      */
     public void spare(int id) {
         process(id).spared = true;
     }
 
-    /** The ids of all processes that faults may happen to, in ascending order. */
+    /** Returns the ids of the processes that are not exempt from faults, in ascending order. */
     public List<Integer> exposed() {
         return processes.values().stream()
                 .filter(process -> !process.spared)
@@ -92,7 +92,7 @@ public final class Supervisor {
         incarnation.boot();
     }
 
-    /** Crashes a process; without effect on one that is down, except that a power failure reaches its disk all the same. */
+    /** Crashes a process. If the process is already down, only a power failure has an effect, because it still affects the disk. */
     public void crash(int id, Crash crash) {
         SimProcess process = process(id);
         Incarnation incarnation = process.current;
@@ -106,7 +106,7 @@ public final class Supervisor {
         }
     }
 
-    /** Asks a process to end in order. One that knows no such end is killed; without effect on one that is down. */
+    /** Requests a graceful shutdown, and kills the process if its program does not support one. Has no effect if the process is down. */
     public void stop(int id) {
         execute(id, () -> {
             Booted booted = process(id).booted();
@@ -116,7 +116,7 @@ public final class Supervisor {
         });
     }
 
-    /** Stops the events of a process until it is resumed. A job that an actor has begun goes on; its answers wait. */
+    /** Holds a process's events until it is resumed. An actor finishes a job that it has begun, but the results are held too. */
     public void pause(int id) {
         Incarnation incarnation = process(id).current;
         if (incarnation != null) {
@@ -125,7 +125,7 @@ public final class Supervisor {
         }
     }
 
-    /** Lets a paused process go on. It is given what it missed, in order, by a clock that did not stop. */
+    /** Resumes a paused process and delivers the held events in order. The process's clock kept running during the pause. */
     public void resume(int id) {
         Incarnation incarnation = process(id).current;
         if (incarnation != null && incarnation.isPaused()) {
@@ -135,10 +135,10 @@ public final class Supervisor {
     }
 
     /**
-     * Slows a process down from now on, this incarnation and later ones; 1 and 0 set it right.
+     * Slows down the current and all later incarnations of a process. The arguments 1 and 0 restore normal speed.
      *
-     * @param handOffFactor how many times longer than usual its actors take to get to work
-     * @param eventNanos how long each event keeps it busy, while later ones wait
+     * @param handOffFactor multiplies the delay before an actor starts a batch
+     * @param eventNanos how long each event keeps the process busy while later events wait
      */
     public void slowDown(int id, int handOffFactor, long eventNanos) {
         checkArgument(handOffFactor >= 1 && eventNanos >= 0, "slower by %s and %s ns", handOffFactor, eventNanos);
@@ -149,7 +149,8 @@ public final class Supervisor {
     }
 
     /**
-     * Lets the clock of a process run so many millionths faster than the world from now on; −1,000,000 freezes it, 0 sets it right.
+     * Sets the drift of a process's clock in parts per million. A positive drift makes it fast, −1,000,000 freezes it, and 0 restores normal
+     * speed.
      */
     public void drift(int id, long ppm) {
         SimProcess process = process(id);
@@ -157,21 +158,21 @@ public final class Supervisor {
         clockChanged(process, "drift", ppm);
     }
 
-    /** Lets the clock of a process jump forward. */
+    /** Moves the clock of a process forward. */
     public void skip(int id, long nanos) {
         SimProcess process = process(id);
         process.clock.skip(world.now(), nanos);
         clockChanged(process, "skip", nanos);
     }
 
-    /** Sets the wall clock of a process by so much, forward or back. Its monotonic clock, and with it all timers, go on as they were. */
+    /** Moves a process's wall clock forward, or back if {@code nanos} is negative. The monotonic clock and timers are not affected. */
     public void setWallClock(int id, long nanos) {
         SimProcess process = process(id);
         process.wallClockAhead += nanos;
         world.trace().record(world.now(), "set-clock", id, id, nanos, "");
     }
 
-    /** Runs code as an event of a process; without effect when it is not up, and late when it is paused. */
+    /** Runs code as an event of a process. The event is dropped if the process is down or booting, and held if it is paused. */
     public void execute(int id, Runnable event) {
         Incarnation incarnation = process(id).current;
         if (incarnation != null && incarnation.booted() != null) {
@@ -180,8 +181,8 @@ public final class Supervisor {
     }
 
     /**
-     * When, between the beginning (0) and the end (1) of an actor's hand-off, the code of its jobs is really run. The stamps stay the
-     * same, and so must the hash of the trace; where it does not, an actor shares state with the loop.
+     * Sets the point of an actor's hand-off, from its beginning (0) to its end (1), at which the batch's code actually runs. Timestamps do not
+     * depend on this setting. If the trace hash does, an actor shares state with the event loop.
      */
     public void runJobsAt(double share) {
         checkArgument(share >= 0 && share <= 1, "share %s is not in 0 to 1", share);
@@ -192,13 +193,13 @@ public final class Supervisor {
         return jobsRunAt;
     }
 
-    /** How long an actor takes to get to work: 2 to 50 µs, one time in fifty up to 2 ms. */
+    /** Returns a random delay before an actor starts a batch: 2 to 50 µs, or up to 2 ms with a probability of 2%. */
     long handOffNanos(Draws draws) {
         boolean late = draws.chance(0.02);
         return 2_000 + draws.nextLong(late ? 2_000_000 : 48_000);
     }
 
-    // What becomes of incarnations.
+    // Lifecycle callbacks from incarnations.
 
     void cameUp(Incarnation incarnation) {
         network.register(incarnation.id(), incarnation);

@@ -2,20 +2,20 @@ package dev.ariadne.sim.process;
 
 import dev.ariadne.sim.disk.Crash;
 
-/** Is told what becomes of processes; what it throws ends the run. */
+/** Receives the lifecycle events of processes. An exception from a listener ends the run. */
 public interface SupervisorListener {
-    /** An incarnation has booted and runs. */
+    /** Called when an incarnation has finished booting. */
     default void started(SimProcess process) {}
 
-    /** A boot failed by itself; the process is down. */
+    /** Called when the boot code threw an exception. The process is down. */
     default void bootFailed(SimProcess process, Throwable cause) {}
 
-    /** An incarnation stopped itself with {@link Host#halt}; the process is down. */
+    /** Called when an incarnation stopped itself with {@link Host#halt}. The process is down. */
     default void halted(SimProcess process, String reason) {}
 
-    /** Code of an incarnation threw what it should have caught; the process is down. */
+    /** Called when an incarnation threw an uncaught exception. The process is down. */
     default void failed(SimProcess process, Throwable cause) {}
 
-    /** The nemesis crashed an incarnation; the process is down. */
+    /** Called when the nemesis crashed an incarnation. The process is down. */
     default void crashed(SimProcess process, Crash crash) {}
 }

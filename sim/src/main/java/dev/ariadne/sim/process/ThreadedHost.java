@@ -2,30 +2,30 @@ package dev.ariadne.sim.process;
 
 import dev.ariadne.sim.world.Trace;
 
-/** What a host offers beyond that to a program that has threads of its own: they run on the loop, one slice after the other. */
+/** Extends {@link Host} for programs that have their own threads. The threads run on the event loop, one time slice at a time. */
 public interface ThreadedHost extends Host {
-    /** The time of the world, which no fault of a clock changes. */
+    /** Returns the global simulated time, which clock faults do not affect. */
     long worldNow();
 
-    /** The trace of the world. */
+    /** Returns the world's trace. */
     Trace trace();
 
     /**
-     * Runs code of the process as an event of its own, so much of the world's time from now on.
+     * Runs code as a separate event of the process after the given delay in world time.
      *
-     * @param kind names it in traces
+     * @param kind names the event in traces
      */
     void later(long nanos, String kind, Runnable event);
 
-    /** As {@link #later}, for code that may run on any thread of the JVM and ends none. */
+    /** Like {@link #later}, for code that may run on any JVM thread and does not terminate a thread. */
     void laterAnywhere(long nanos, String kind, Runnable event);
 
     /**
-     * Lets a thread use the disk. The calls run at once, and take as long as the disk does; what they did is undone if the process ends
-     * before they are over.
+     * Runs a thread's disk calls. The code runs immediately, but the calls complete only after the disk's latency. Their effects are undone if
+     * the process ends before then.
      *
-     * @param calls blocking code that uses {@link #disk}; what it throws is thrown here
-     * @param whenOver runs as an event of the process once the calls are over
+     * @param calls blocking code that uses {@link #disk}; its exceptions propagate to the caller
+     * @param whenOver runs as an event of the process when the calls have completed
      */
     void useDisk(Runnable calls, Runnable whenOver);
 }

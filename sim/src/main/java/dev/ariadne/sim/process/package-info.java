@@ -1,9 +1,9 @@
 /**
- * Processes: programs that boot, run as a loop of events beside actors, crash and boot again.
+ * Simulated processes, which boot, run an event loop and actors, crash and restart.
  *
- * <p>A {@link dev.ariadne.sim.process.Host} is all of the world that a program sees. Behind it a {@link
- * dev.ariadne.sim.process.SimProcess} sees to it that nothing of a dead incarnation ever happens, and the {@link
- * dev.ariadne.sim.process.Supervisor} does to processes what the world does to them.
+ * <p>A program accesses the simulation only through its {@link dev.ariadne.sim.process.Host}. A {@link dev.ariadne.sim.process.SimProcess}
+ * holds the state that survives a crash, and no event of a dead incarnation ever runs. The {@link dev.ariadne.sim.process.Supervisor} starts
+ * processes and applies faults to them.
  */
 @NullMarked
 package dev.ariadne.sim.process;
