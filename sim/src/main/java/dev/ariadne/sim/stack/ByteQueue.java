@@ -2,13 +2,13 @@ package dev.ariadne.sim.stack;
 
 import static com.google.common.base.Verify.verify;
 
-/** Bytes that wait in order, up to a limit. Its memory grows with need, so that a connection that says little costs little. */
+/** A bounded FIFO queue of bytes. The buffer grows on demand, so a connection with little traffic uses little memory. */
 final class ByteQueue {
     private static final int LEAST = 512;
 
     private int limit;
 
-    /** The bytes, from {@link #head} on and round the end; its length is a power of two, or 0 at first. */
+    /** A ring buffer that starts at {@link #head}. Its length is a power of two, or 0 before the first write. */
     private byte[] ring = new byte[0];
 
     private int head;
@@ -47,7 +47,7 @@ final class ByteQueue {
         size += length;
     }
 
-    /** Copies bytes from a place in the queue on; they stay. */
+    /** Copies bytes from the given position in the queue without removing them. */
     void copy(int at, byte[] to, int offset, int length) {
         verify(at >= 0 && at + length <= size, "no %s bytes at %s of %s", length, at, size);
         if (length == 0) {
@@ -59,7 +59,7 @@ final class ByteQueue {
         System.arraycopy(ring, 0, to, offset + first, length - first);
     }
 
-    /** Takes the first bytes out. */
+    /** Removes bytes from the front of the queue. */
     void drop(int count) {
         verify(count >= 0 && count <= size, "cannot drop %s of %s bytes", count, size);
         if (count > 0) {

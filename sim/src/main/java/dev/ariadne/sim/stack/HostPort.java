@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.network.SimNetwork;
 
 /**
- * A port of a host.
+ * A host number and a port.
  *
- * @param host the number of a process, which is also its endpoint in the network
+ * @param host the process id, which is also the process's network endpoint
  */
 public record HostPort(int host, int port) {
     static final int PORTS_MAX = 1 << 16;

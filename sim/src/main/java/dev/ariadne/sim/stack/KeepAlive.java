@@ -2,7 +2,7 @@ package dev.ariadne.sim.stack;
 
 import dev.ariadne.sim.process.Host;
 
-/** Asks a silent peer whether it is still there, and gives up when it does not answer. */
+/** TCP keep-alive: probes an idle peer, and gives up after a number of unanswered probes. */
 final class KeepAlive {
     private final Host host;
     private final Runnable probe;

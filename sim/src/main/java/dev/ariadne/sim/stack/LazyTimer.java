@@ -5,8 +5,8 @@ import dev.ariadne.sim.world.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timer that is put off far more often than it rings. Putting it off or clearing it touches no queue: it looks when it wakes whether
- * it should still ring, or later.
+ * A timer that is postponed far more often than it fires. Postponing or clearing it does not touch the event queue. Instead, the timer checks
+ * its current deadline when the scheduled wake-up occurs.
  */
 final class LazyTimer {
     private static final long NEVER = Long.MAX_VALUE;
@@ -14,10 +14,10 @@ final class LazyTimer {
     private final Host host;
     private final Runnable action;
 
-    /** When it is to ring, by the clock of the host. */
+    /** The deadline, in the host's local time. */
     private long due = NEVER;
 
-    /** When it wakes; not after {@link #due} unless that is never. */
+    /** The time of the scheduled wake-up. It is no later than {@link #due} while the timer is set. */
     private long wakes = NEVER;
 
     private @Nullable Timer timer;
@@ -27,7 +27,7 @@ final class LazyTimer {
         this.action = action;
     }
 
-    /** Rings once after a delay, and no more when it was set to before. */
+    /** Sets the timer to fire once after the delay, replacing any earlier deadline. */
     void set(long delayNanos) {
         due = host.now() + delayNanos;
         wake();

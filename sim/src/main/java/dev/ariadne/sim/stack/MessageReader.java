@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.BiPredicate;
 
-/** Reads what a {@link MessageWriter} writes. */
+/** Decodes the stream that a {@link MessageWriter} produces. */
 final class MessageReader {
-    /** What the bytes are that are being read. */
+    /** The field that is being read. */
     private enum Part {
         NAME,
         LENGTH,
@@ -23,9 +23,7 @@ final class MessageReader {
     private long name;
     private boolean isStopped;
 
-    /**
-     * @param isWanted is asked, once the connection has its name, whether to go on
-     */
+    /** @param isWanted decides whether to keep the connection, once its name has been read */
     MessageReader(TcpConnection connection, BiPredicate<Integer, MessageReader> isWanted, Receiver receiver) {
         this.connection = connection;
         this.isWanted = isWanted;
@@ -33,7 +31,7 @@ final class MessageReader {
         connection.onChange(this::goOn);
     }
 
-    /** The higher, the later it was opened. */
+    /** Returns the connection's name, a number that increases with each connection that the peer opens. */
     long name() {
         return name;
     }
@@ -43,7 +41,7 @@ final class MessageReader {
         connection.abort();
     }
 
-    /** Reads what is there. */
+    /** Reads all available bytes and delivers the complete messages. */
     void goOn() {
         try {
             while (!isStopped) {
@@ -56,7 +54,7 @@ final class MessageReader {
                 take(bytes);
             }
         } catch (IOException e) {
-            isStopped = true; // the sender is told; there is nothing to do here
+            isStopped = true; // The sender is notified of the failure at its own end.
         }
     }
 

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
-/** Writes the name of a connection, and then messages, each behind its length. */
+/** Writes the connection's name, a 64-bit number, followed by length-prefixed messages. */
 final class MessageWriter {
     private final TcpConnection connection;
     private final Runnable onBroken;
 
-    /** What waits to be written. */
+    /** The byte arrays that are not completely written yet. */
     private final ArrayDeque<byte[]> pieces = new ArrayDeque<>();
 
-    /** How much of the first of them was written. */
+    /** The number of bytes of the first piece that have been written. */
     private int written;
 
     MessageWriter(TcpConnection connection, long name, Runnable onBroken) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Messages between programs that are written against {@link Host}, as a protocol on top of TCP has them: in order, and each at most
- * once. It takes the place of {@link Host#send}, and is what the program boots to:
+ * Ordered, at-most-once messaging over TCP for programs that are written against {@link Host}. Use {@link #send} instead of {@link Host#send},
+ * and return this object from the boot method:
  *
  * <pre>{@code
  * Program echo = host -> {
@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * };
  * }</pre>
  *
- * <p>Each sender has a connection of its own to each receiver. It is opened by the first message, and again by the first one after it
- * broke. When it breaks, because one of the two crashed, or did not answer for ten seconds, or because the
- * network reset it, the last messages may not have arrived; the sender is told by {@link Receiver#disconnected}. What arrives after that
- * was sent after that.
+ * <p>Each sender has its own connection to each receiver. The first message opens the connection, and the first message after a failure
+ * reopens it. A connection fails if either side crashes or does not respond for ten seconds, or if the network resets it. The most recent
+ * messages may then be lost, and the sender is notified through {@link Receiver#disconnected}. Messages from the old connection are never
+ * delivered after messages from the new one.
  */
 public final class OrderedMessages implements Booted {
     private static final int PORT = 1;
@@ -35,12 +35,12 @@ public final class OrderedMessages implements Booted {
     private final TcpListener listener;
     private final Map<Integer, MessageWriter> writers = new TreeMap<>();
 
-    /** From each peer, the reader of its last connection. */
+    /** The reader of each peer's newest connection. */
     private final Map<Integer, MessageReader> readers = new TreeMap<>();
 
     private Receiver receiver = (from, message) -> {};
 
-    /** How many connections were opened. */
+    /** The number of connections that this incarnation has opened. */
     private int opened;
 
     public OrderedMessages(Host host) throws BindException {
@@ -50,12 +50,12 @@ public final class OrderedMessages implements Booted {
         listener.onChange(this::accept);
     }
 
-    /** Gives all messages to this from now on. */
+    /** Sets the receiver of all later messages. */
     public void receiveWith(Receiver takes) {
         receiver = takes;
     }
 
-    /** Sends a message, after all earlier ones to the same peer. It waits for as long as the peer has no room for it. */
+    /** Sends a message after all earlier messages to the same peer. The message is queued while the peer's receive buffer is full. */
     public void send(int to, byte[] message) {
         MessageWriter writer = writers.get(to);
         if (writer == null) {
@@ -86,7 +86,7 @@ public final class OrderedMessages implements Booted {
         }
     }
 
-    /** Whether a connection is the last that its peer has opened. What was before it must not come after it. */
+    /** Returns whether a connection is the peer's newest, and if so stops the previous reader, so that old messages cannot follow new ones. */
     private boolean isLast(int peer, MessageReader reader) {
         MessageReader before = readers.get(peer);
         if (before != null && before.name() > reader.name()) {

@@ -14,12 +14,12 @@ final class Packet {
     static final int FIN = 4;
     static final int RST = 8;
 
-    /** Asks for an acknowledgement. */
+    /** Requests an acknowledgement. */
     static final int PROBE = 16;
 
     static final int UDP = 32;
 
-    /** Answers a UDP packet to a port that nobody has; the ports are those of that packet, the other way round. */
+    /** The response to a UDP packet for an unbound port. It carries that packet's ports, swapped. */
     static final int UNREACHABLE = 64;
 
     /** On the wire, announces a second byte of flags. Packets without the flags below do not have that byte. */
@@ -43,25 +43,25 @@ final class Packet {
 
     private static final int HEADER_BYTES = 4 + 1 + 2 + 2 + 8 + 8 + 4 + 8 + 8;
 
-    /** A set of the bits above; a plain acknowledgement has {@link #ACK} alone. */
+    /** A combination of the flags above. A pure acknowledgement has only {@link #ACK}. */
     private final int kind;
 
     final int fromPort;
     final int toPort;
 
-    /** The place of the first byte, or of a SYN or FIN, in the stream of the sender. */
+    /** The sequence number of the first byte, or of the SYN or FIN. */
     final long position;
 
-    /** The place up to which the sender has all of the other stream; with {@link #ACK}. */
+    /** The next sequence number that the sender expects from its peer. Valid only with {@link #ACK}. */
     final long acknowledged;
 
-    /** How many bytes from there on it has room for. */
+    /** The receive window: the number of bytes from {@link #acknowledged} on that the sender can accept. */
     final int window;
 
-    /** By the clock of the sender. */
+    /** The send time, on the sender's clock. */
     final long sentAt;
 
-    /** What was {@link #sentAt} in the packet that is acknowledged, for measuring how long that took. */
+    /** The {@link #sentAt} of the acknowledged packet, for measuring the round-trip time. */
     final long echo;
 
     final byte[] data;
@@ -105,7 +105,7 @@ final class Packet {
         this.data = data;
     }
 
-    /** A packet that belongs to no connection. */
+    /** Returns a packet that belongs to no connection. */
     static Packet single(int kind, int fromPort, int toPort, byte[] data) {
         return new Packet(kind, fromPort, toPort, 0, 0, 0, 0, 0, data);
     }
@@ -120,12 +120,12 @@ final class Packet {
         return new Packet(kind | GROUP, fromPort, toPort, 0, 0, 0, 0, 0, data, address);
     }
 
-    /** Ends a connection, or refuses one. */
+    /** Returns an RST packet, which aborts or rejects a connection. */
     static Packet reset(int fromPort, int toPort, long position, long acknowledged) {
         return new Packet(RST | ACK, fromPort, toPort, position, acknowledged, 0, 0, 0, NO_DATA);
     }
 
-    /** Whether it is marked with any of some bits. */
+    /** Returns whether any of the given flags is set. */
     boolean is(int bits) {
         return (kind & bits) != 0;
     }
@@ -183,7 +183,7 @@ final class Packet {
         return (int) sum.getValue();
     }
 
-    /** Such as {@code DATA 2181>40001 120 bytes}. */
+    /** Returns the label for traces, such as {@code DATA 2181>40001 120 bytes}. */
     String label() {
         if (is(ECHO | ECHO_REPLY)) {
             return is(ECHO) ? "ECHO" : "ECHO-REPLY";

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.stack;
 
-/** A series of echo requests to one address, which finds out whether the host is reachable. */
+/** A series of echo requests to one address, which tests whether the host is reachable. */
 public final class Ping implements AutoCloseable {
     final long id;
     private final NetworkStack stack;

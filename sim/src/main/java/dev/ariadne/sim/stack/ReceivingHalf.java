@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a connection receives: puts the pieces of a stream in order, each byte once, and keeps them until they are read. */
+/** The receiving side of a connection. It reassembles segments in order, discards duplicates, and buffers the bytes until they are read. */
 final class ReceivingHalf {
     private final ByteQueue bytes;
 
@@ -22,23 +22,23 @@ final class ReceivingHalf {
     /** Whether reads return urgent bytes (SO_OOBINLINE) instead of skipping them. */
     private boolean readsUrgent;
 
-    /** Pieces that came before what belongs in front of them, by their places. */
+    /** Out-of-order segments, by sequence number. */
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
 
-    /** The first place that is missing. Everything before it was received. */
+    /** The next expected sequence number. All earlier bytes have been received. */
     private long next;
 
-    /** The place of the FIN, once that is known. */
+    /** The sequence number of the FIN, once it is known. */
     private long end = Long.MAX_VALUE;
 
-    /** What the peer was last told: the first place that was missing, and the first for which there was no room. */
+    /** The last acknowledgement number sent. {@link #permitted} is the end of the window that was advertised with it. */
     private long told;
 
     private long permitted;
 
     private boolean discards;
 
-    /** When the packet was sent that is to be acknowledged next, by the clock of the peer. */
+    /** The timestamp to echo in the next acknowledgement, on the peer's clock. */
     private long echo;
 
     ReceivingHalf(StackSettings settings) {
@@ -63,7 +63,7 @@ final class ReceivingHalf {
         readsUrgent = on;
     }
 
-    /** Begins behind a SYN. */
+    /** Starts the stream after the given SYN. */
     void open(Packet syn) {
         next = syn.position + 1;
         head = next;
@@ -71,11 +71,11 @@ final class ReceivingHalf {
         echo = syn.sentAt;
     }
 
-    /** Takes a piece. Returns whether that made the stream longer. */
+    /** Processes a segment. Returns whether the contiguous part of the stream grew. */
     boolean take(Packet p) {
         long upTo = p.position + p.data.length;
         if (upTo < next || upTo > next + room()) {
-            return false; // known for long, or of another connection
+            return false; // An old duplicate, or a segment of another connection.
         }
         if (p.is(Packet.FIN)) {
             end = upTo;
@@ -107,7 +107,7 @@ final class ReceivingHalf {
         next += data.length - known;
     }
 
-    /** Hears when a packet was sent. An acknowledgement answers the first of those that it is for. */
+    /** Records a packet's timestamp. An acknowledgement that covers several packets echoes the timestamp of the first. */
     void hear(Packet p) {
         if (p.position <= told && p.sentAt > echo) {
             echo = p.sentAt;
@@ -144,7 +144,7 @@ final class ReceivingHalf {
                 : bytes.size() - urgent.headSet(head + bytes.size()).size();
     }
 
-    /** Throws away what is here and what comes. */
+    /** Discards all buffered and future data. */
     void discard() {
         discards = true;
         drop(bytes.size());
@@ -154,17 +154,17 @@ final class ReceivingHalf {
         return discards;
     }
 
-    /** Whether all of the stream, to its end, was received. */
+    /** Returns whether the whole stream, including the FIN, has been received. */
     boolean isOver() {
         return next > end;
     }
 
-    /** Whether the peer may have sent something for this place. */
+    /** Returns whether the peer may have sent the given sequence number, based on the receive window. */
     boolean expects(long position) {
         return position >= next && position <= next + room() + 1;
     }
 
-    /** Whether so much was read that the peer should be told. */
+    /** Returns whether reads have freed enough space to justify a window update. */
     boolean hasNewRoom() {
         int growth = Math.min(2 * segmentBytes, bufferBytes / 2);
         return !isOver() && next + room() - permitted >= growth;
@@ -174,7 +174,7 @@ final class ReceivingHalf {
         return bytes.room();
     }
 
-    // What the next packet tells the peer.
+    // Header fields of the next outgoing packet.
 
     long next() {
         return next;

@@ -1,16 +1,16 @@
 package dev.ariadne.sim.stack;
 
-/** How long to wait for an acknowledgement before sending again, from how long earlier ones took (RFC 6298). */
+/** Computes the retransmission timeout from measured round-trip times (RFC 6298). */
 final class RetryTimeout {
     private static final long FIRST_NANOS = 1_000_000_000;
 
-    /** What lies below any doubling that matters. */
+    /** Caps the backoff exponent. Further doublings would make no practical difference. */
     private static final int DOUBLINGS_MAX = 20;
 
     private final long minNanos;
     private final long maxNanos;
 
-    /** The mean time an acknowledgement takes; negative before the first. */
+    /** The smoothed round-trip time; negative before the first sample. */
     private long mean = -1;
 
     private long deviation;
@@ -26,19 +26,19 @@ final class RetryTimeout {
         return Math.min(maxNanos, Math.min(maxNanos, once) << doublings);
     }
 
-    /** An acknowledgement came that took so long. */
+    /** Records a round-trip time and resets the backoff. */
     void answered(long nanos) {
         deviation = mean < 0 ? nanos / 2 : (3 * deviation + Math.abs(mean - nanos)) / 4;
         mean = mean < 0 ? nanos : (7 * mean + nanos) / 8;
         relax();
     }
 
-    /** None came in time: the next may take twice as long. */
+    /** Doubles the timeout after it has expired. */
     void backOff() {
         doublings = Math.min(DOUBLINGS_MAX, doublings + 1);
     }
 
-    /** The peer answers again. */
+    /** Resets the backoff. */
     void relax() {
         doublings = 0;
     }

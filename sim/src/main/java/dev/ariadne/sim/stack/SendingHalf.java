@@ -4,11 +4,11 @@ import dev.ariadne.sim.process.Host;
 import java.util.TreeSet;
 
 /**
- * What a connection sends: a SYN, a stream of bytes and a FIN, each of which has its place, and is sent again until it is
+ * The sending side of a connection. The SYN, each data byte and the FIN have a sequence number, and are retransmitted until they are
  * acknowledged.
  *
- * <p>When an acknowledgement is overdue, everything since the last one counts as lost. It is sent again from there on, one segment at
- * first and twice as much with each answer; an acknowledgement skips what the peer did get.
+ * <p>After a retransmission timeout, all unacknowledged data counts as lost and is resent with a slow start: one segment at first, then twice
+ * as much in each round trip. Cumulative acknowledgements skip the data that the peer already has.
  */
 final class SendingHalf {
     private static final long NEVER = Long.MAX_VALUE;
@@ -22,36 +22,36 @@ final class SendingHalf {
     private final RetryTimeout timeout;
     private final LazyTimer retry;
 
-    /** The place of the SYN; the data begins behind it. */
+    /** The sequence number of the SYN. The data starts after it. */
     private final long first;
 
-    /** The peer has everything before this place. Invariant: first ≤ acknowledged ≤ next ≤ sent. */
+    /** The first unacknowledged sequence number. Invariant: first ≤ acknowledged ≤ next ≤ sent. */
     private long acknowledged;
 
-    /** The place of what is sent next. */
+    /** The next sequence number to send. */
     private long next;
 
-    /** Nothing from this place on was ever sent. */
+    /** The first sequence number that has never been sent. */
     private long sent;
 
-    /** The first place for which the peer has no room. Never falls. */
+    /** The first sequence number beyond the peer's receive window. It never decreases. */
     private long permitted;
 
-    /** The place of the FIN, once that is known. */
+    /** The sequence number of the FIN, once it is known. */
     private long end = NEVER;
 
-    /** How much may be under way, whatever the peer permits. */
+    /** The congestion window, which limits the bytes in flight regardless of the peer's receive window. */
     private int allowance = ANY;
 
-    /** Since when the peer owes an answer. */
+    /** The time at which the current wait for an acknowledgement began. */
     private long waitingSince = NEVER;
 
     private boolean noDelay;
 
-    /** Whether a small send buffer asks for an immediate acknowledgement when it is full. */
+    /** Whether a small send buffer requests an immediate acknowledgement when it is full. */
     private boolean hurriesWhenFull;
 
-    /** Whether the FIN asks for an immediate acknowledgement. */
+    /** Whether the FIN requests an immediate acknowledgement. */
     private boolean hurriesFin;
 
     /** The positions of urgent bytes that have not been acknowledged. Each travels in a segment of its own. */
@@ -71,13 +71,13 @@ final class SendingHalf {
         retry = new LazyTimer(host, this::onRetry);
     }
 
-    /** Sends a packet, with whatever is to be acknowledged. */
+    /** Sends a packet, adding the current acknowledgement. */
     @FunctionalInterface
     interface Outlet {
         void send(int kind, long position, byte[] data);
     }
 
-    /** Takes as many bytes as there is room for, and returns how many. */
+    /** Buffers as many bytes as fit, and returns their number. */
     int write(byte[] from, int offset, int length) {
         int count = Math.min(length, bytes.room());
         bytes.add(from, offset, count);
@@ -108,7 +108,7 @@ final class SendingHalf {
         hurriesFin = on;
     }
 
-    /** Puts the FIN behind what was written. */
+    /** Queues the FIN after the written data. */
     void end() {
         if (end == NEVER) {
             end = dataEnd();
@@ -116,12 +116,12 @@ final class SendingHalf {
         }
     }
 
-    /** Whether small segments wait for nothing, from the next {@link #transmit} on. */
+    /** Sets whether Nagle's algorithm is disabled, starting with the next {@link #transmit}. */
     void noDelay(boolean on) {
         noDelay = on;
     }
 
-    /** Sends everything that may be sent now. */
+    /** Sends all segments that the windows and Nagle's algorithm permit. */
     void transmit() {
         if (next == first) {
             put(Packet.SYN, 0);
@@ -151,7 +151,7 @@ final class SendingHalf {
         }
     }
 
-    /** Small segments wait for one another while something is under way (Nagle), unless they are told not to. */
+    /** Nagle's algorithm: a partial segment waits while data is in flight, unless {@link #noDelay} is set. */
     private boolean isWorthSending(int length, long waiting) {
         return length == settings.segmentBytes()
                 || (length > 0 && (next == acknowledged || (noDelay && length == waiting)));
@@ -169,7 +169,7 @@ final class SendingHalf {
         outlet.send(mark, position, data);
     }
 
-    /** The peer has everything before a place, and room for some more. */
+    /** Processes the acknowledgement number and receive window of a packet. */
     void acknowledge(Packet p) {
         permitted = Math.max(permitted, p.acknowledged + p.window);
         if (p.acknowledged > acknowledged) {
@@ -184,7 +184,7 @@ final class SendingHalf {
             timeout.answered(host.now() - p.echo);
             waitingSince = NEVER;
         } else if (sent == acknowledged) {
-            // Nothing is under way. The peer answers a probe, or has new room.
+            // No data is in flight, so this is a response to a probe or a window update.
             if (permitted > next) {
                 timeout.relax();
             }
@@ -205,7 +205,7 @@ final class SendingHalf {
         next = acknowledged;
         transmit();
         if (next == acknowledged) {
-            outlet.send(Packet.PROBE, next, Packet.NO_DATA); // there is no room, or the word of new room was lost
+            outlet.send(Packet.PROBE, next, Packet.NO_DATA); // The window is closed, or its update was lost.
         }
         retry.set(Math.min(timeout.nanos(), left));
     }
@@ -214,7 +214,7 @@ final class SendingHalf {
         retry.clear();
     }
 
-    /** The place of the first byte that is kept. */
+    /** Returns the sequence number of the first buffered byte. */
     private long dataStart() {
         return Math.max(acknowledged, first + 1);
     }
@@ -227,12 +227,12 @@ final class SendingHalf {
         return bytes.room();
     }
 
-    /** Whether the SYN was acknowledged. */
+    /** Returns whether the SYN has been acknowledged. */
     boolean isOpen() {
         return acknowledged > first;
     }
 
-    /** Whether this is what acknowledges the SYN alone. */
+    /** Returns whether the given acknowledgement number covers exactly the SYN. */
     boolean isAnswer(long place) {
         return place == first + 1;
     }
@@ -241,7 +241,7 @@ final class SendingHalf {
         return end != NEVER;
     }
 
-    /** Whether the peer has everything, to the end. */
+    /** Returns whether the peer has acknowledged the whole stream, including the FIN. */
     boolean isDone() {
         return acknowledged > end;
     }
@@ -251,7 +251,7 @@ final class SendingHalf {
         return acknowledged;
     }
 
-    /** The place behind all that was ever sent. */
+    /** Returns the first sequence number that has never been sent. */
     long sent() {
         return sent;
     }

@@ -3,18 +3,18 @@ package dev.ariadne.sim.stack;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * Sizes and times of a {@link NetworkStack}. Times go by the clock of the host.
+ * The buffer sizes and timeouts of a {@link NetworkStack}. Times are measured on the host's clock.
  *
- * @param segmentBytes most that one packet of a connection carries
- * @param sendBufferBytes what a connection takes from its writer before it was acknowledged
- * @param receiveBufferBytes what a connection, or a UDP socket, keeps for a reader who does not read
- * @param ackDelayNanos how long an acknowledgement waits for something to ride on
- * @param retryMinNanos the least time, on top of what an answer takes, until something is sent again
- * @param retryMaxNanos the longest time between two tries; from the least on it doubles
- * @param connectNanos after which an attempt to connect has timed out
- * @param giveUpNanos without any acknowledgement, after which a connection has timed out
- * @param orphanNanos how long a connection that was closed here waits for its peer to close it as well
- * @param loopbackNanos how long a packet takes from a host to itself
+ * @param segmentBytes the maximum payload of a TCP segment
+ * @param sendBufferBytes a connection's capacity for data that the peer has not acknowledged
+ * @param receiveBufferBytes the capacity of a connection or UDP socket for data that the program has not read
+ * @param ackDelayNanos how long a delayed acknowledgement waits for an outgoing packet to carry it
+ * @param retryMinNanos the minimum time that the retransmission timeout adds to the round-trip time
+ * @param retryMaxNanos the maximum retransmission timeout; the timeout doubles with each retry up to this value
+ * @param connectNanos the timeout of a connection attempt
+ * @param giveUpNanos how long a connection waits for an acknowledgement before it times out
+ * @param orphanNanos how long a locally closed connection waits for the peer to close its end
+ * @param loopbackNanos the delay of a packet from a host to itself
  */
 public record StackSettings(
         int segmentBytes,
@@ -30,7 +30,7 @@ public record StackSettings(
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
-    /** About what programs meet on Linux, with larger segments. */
+    /** Approximately the defaults of Linux, but with larger segments. */
     public static final StackSettings USUAL = new StackSettings(
             16 << 10,
             64 << 10,
@@ -59,7 +59,7 @@ public record StackSettings(
         checkArgument(loopbackNanos >= 0, "loopbackNanos must not be negative, is %s", loopbackNanos);
     }
 
-    /** The same with other sizes. */
+    /** Returns a copy with the given segment and buffer sizes. */
     public StackSettings withSizes(int segment, int sendBuffer, int receiveBuffer) {
         return new StackSettings(
                 segment,
@@ -74,7 +74,7 @@ public record StackSettings(
                 loopbackNanos);
     }
 
-    /** The same with other limits to patience. */
+    /** Returns a copy with the given timeouts. */
     public StackSettings withPatience(long retryMax, long connect, long giveUp) {
         return new StackSettings(
                 segmentBytes,

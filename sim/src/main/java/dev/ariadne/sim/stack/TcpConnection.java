@@ -9,13 +9,13 @@ import java.net.SocketException;
 import java.util.Objects;
 
 /**
- * One end of a TCP connection. Nothing here blocks: whoever wants to wait has {@link #onChange} wake him. What fails, fails with the
- * exceptions and messages that sockets of the JDK have on Linux.
+ * One end of a TCP connection. No method blocks; to wait, register a callback with {@link #onChange}. Failures have the same exception types
+ * and messages as those of JDK sockets on Linux.
  */
 public final class TcpConnection {
     private final TcpEnd end;
 
-    /** Whether the program was told of the failure. After that a write meets a broken pipe. */
+    /** Whether the failure has been reported to the program. Later writes fail with "Broken pipe". */
     private boolean isFailureTold;
 
     TcpConnection(TcpEnd end) {
@@ -38,7 +38,7 @@ public final class TcpConnection {
         return end.remoteEndpoint;
     }
 
-    /** Whether the connection is there; false while it is being made. Throws if that failed. */
+    /** Returns true if the handshake has completed, and false while it is in progress. Throws if the connection attempt failed. */
     public boolean finishConnect() throws ConnectException {
         Failure failure = end.failure();
         if (!end.wasOpen() && failure != null) {
@@ -47,37 +47,37 @@ public final class TcpConnection {
         return end.wasOpen();
     }
 
-    /** Whether a connection was made, and neither failed nor was closed on both sides. */
+    /** Returns whether the connection is established, and has neither failed nor been closed by both sides. */
     public boolean isConnected() {
         return end.isOpen();
     }
 
-    /** Whether the connection, or the attempt to make it, ended by force. */
+    /** Returns whether the connection or the connection attempt was reset, was refused or timed out. */
     public boolean isFailed() {
         return end.failure() != null;
     }
 
-    /** Whether a read would give something, if only the end or an exception. */
+    /** Returns whether a read would return data, return the end of the stream, or throw. */
     public boolean isReadable() {
         return end.input.available() > 0 || end.input.discards() || end.input.isOver() || isFailed();
     }
 
-    /** Whether a write would take something, or throw. */
+    /** Returns whether a write would accept data or throw. */
     public boolean isWritable() {
         return end.isGone() || (end.isOpen() && (end.output.room() > 0 || end.output.isEnding()));
     }
 
-    /** Whether the peer has acknowledged everything, to the end; or nobody will any more. */
+    /** Returns whether the peer has acknowledged the whole stream, including its end, or the connection no longer exists. */
     public boolean isFlushed() {
         return end.isGone() || end.output.isDone();
     }
 
-    /** How many bytes can be read at once. */
+    /** Returns the number of bytes that can be read immediately. */
     public int available() {
         return end.input.available();
     }
 
-    /** Reads what is there. Returns how many bytes, 0 for none yet, −1 at the end. */
+    /** Reads available bytes. Returns their number, 0 if none has arrived yet, or −1 at the end of the stream. */
     public int read(byte[] to, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, to.length);
         checkNotClosed();
@@ -100,7 +100,7 @@ public final class TcpConnection {
         return 0;
     }
 
-    /** Writes as much as there is room for. Returns how many bytes, 0 for none at present. */
+    /** Writes as many bytes as fit into the send buffer, and returns their number, which may be 0. */
     public int write(byte[] from, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, from.length);
         checkNotClosed();
@@ -160,31 +160,31 @@ public final class TcpConnection {
         }
     }
 
-    /** Ends the stream to the peer, behind what was written. Reading goes on. */
+    /** Ends the outgoing stream after the data already written. Reading remains possible. */
     public void shutdownOutput() {
         end.shutdownOutput();
     }
 
-    /** Reads only the end from now on. What the peer still sends is thrown away. */
+    /** Discards all buffered and future input. Later reads return the end of the stream. */
     public void shutdownInput() {
         end.input.discard();
         end.hasRead();
     }
 
     /**
-     * Closes the connection. What was written still arrives, unless something was left unread: then the connection is reset, as it is
-     * when the peer sends more.
+     * Closes the connection. Written data is still delivered. However, the connection is reset if received data is unread, or if the peer
+     * sends more.
      */
     public void close() {
         end.close();
     }
 
-    /** Resets the connection, as one does that is closed without lingering. */
+    /** Resets the connection, like a close with an SO_LINGER of 0. */
     public void abort() {
         end.abort();
     }
 
-    /** Whether small writes leave at once. Otherwise they wait for one another while something is not acknowledged. */
+    /** Sets TCP_NODELAY. If it is off, small writes are coalesced while earlier data is unacknowledged (Nagle's algorithm). */
     public void noDelay(boolean on) {
         end.output.noDelay(on);
         if (end.isOpen()) {
@@ -193,11 +193,11 @@ public final class TcpConnection {
     }
 
     /**
-     * Asks the peer, once nothing was heard of it for a while, whether it is still there.
+     * Configures keep-alive probes, which detect a dead peer on an idle connection.
      *
-     * @param idleNanos how long nothing must have been heard; 0 for never asking
-     * @param intervalNanos between two questions
-     * @param probes without an answer after which the connection has timed out
+     * @param idleNanos how long the peer must be silent before the first probe; 0 disables probes
+     * @param intervalNanos the time between probes
+     * @param probes the number of unanswered probes after which the connection times out
      */
     public void keepAlive(long idleNanos, long intervalNanos, int probes) {
         checkArgument(
@@ -212,8 +212,8 @@ public final class TcpConnection {
     }
 
     /**
-     * Calls this, from now on, whenever more can be read or written than before, or the connection was made or ended. Something may have
-     * come already, above all on a connection that was just accepted; so look once after setting it.
+     * Sets the callback that runs when more data can be read or written, or when the connection is established or ends. Check the connection
+     * once after setting the callback, because data may already have arrived, especially on a newly accepted connection.
      */
     public void onChange(Runnable hook) {
         end.onChange(hook);

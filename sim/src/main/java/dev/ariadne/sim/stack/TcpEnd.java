@@ -3,15 +3,15 @@ package dev.ariadne.sim.stack;
 import dev.ariadne.sim.process.Host;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a connection as the protocol sees it: made by a SYN and its answer, then two streams, ended by both or by force. */
+/** The TCP state machine of one end of a connection: the handshake, the two streams, and a graceful close or a reset. */
 final class TcpEnd {
     private enum Stage {
-        /** Has sent a SYN. */
+        /** A SYN was sent (SYN-SENT). */
         CONNECTING,
-        /** Has received a SYN and answered it. */
+        /** A SYN was received and a SYN-ACK was sent (SYN-RECEIVED). */
         ACCEPTING,
         OPEN,
-        /** The stack knows it no more. What was received can still be read. */
+        /** The connection was removed from the stack. Received data can still be read. */
         GONE,
     }
 
@@ -39,16 +39,16 @@ final class TcpEnd {
     private final Host host;
     private final StackSettings settings;
 
-    /** Who accepts it; null if it was opened here. */
+    /** The listener that accepts this connection; null for an outgoing connection. */
     private final @Nullable TcpListener listener;
 
     /** Freed when the connection ends. */
     private final Binding binding;
 
-    /** Rings when an acknowledgement has waited long enough for something to ride on. */
+    /** Expires when a delayed acknowledgement must be sent. */
     private final LazyTimer ack;
 
-    /** Rings when the peer has had long enough to close a connection that was closed here. */
+    /** Expires when the peer has taken too long to close a locally closed connection. */
     private final LazyTimer orphan;
 
     /** Expires when a reset has waited long enough for the data that was sent before it. */
@@ -63,15 +63,15 @@ final class TcpEnd {
     private Stage stage;
     private boolean wasOpen;
 
-    /** Whether nobody will read or write any more. */
+    /** Whether the program has closed this end, and so will neither read nor write again. */
     private boolean isClosed;
 
-    /** Why it ended before both sides had closed it. */
+    /** The reason why the connection ended before both sides had closed it; null if it has not failed. */
     private @Nullable Failure failure;
 
     private Runnable onChange = () -> {};
 
-    /** Begins with a SYN: its own, or that of a peer if there is a listener. */
+    /** Creates the end of an incoming connection if there is a listener, and of an outgoing connection otherwise. */
     TcpEnd(
             NetworkStack stack,
             Host host,
@@ -109,7 +109,7 @@ final class TcpEnd {
         output.hurryFin(seconds > 0);
     }
 
-    /** Sends the acknowledgement that is being delayed, if there is one. */
+    /** Sends the delayed acknowledgement, if one is pending. */
     void flushAcknowledgement() {
         if (ack.isSet()) {
             acknowledge();
@@ -120,7 +120,7 @@ final class TcpEnd {
         output.transmit();
     }
 
-    /** Whether it would be this listener's, but is not made yet. */
+    /** Returns whether this connection arrived at the given listener and is still in its handshake. */
     boolean isAcceptedBy(TcpListener by) {
         return listener == by && stage == Stage.ACCEPTING;
     }
@@ -130,7 +130,7 @@ final class TcpEnd {
         output.transmit();
     }
 
-    // What the program does.
+    // Calls from the program.
 
     void onChange(Runnable hook) {
         onChange = hook;
@@ -157,7 +157,7 @@ final class TcpEnd {
         return failure;
     }
 
-    /** Tells the peer of new room, if it is worth a packet. */
+    /** Sends a window update if reads have freed enough space. */
     void hasRead() {
         if (isOpen() && input.hasNewRoom()) {
             acknowledge();
@@ -196,7 +196,7 @@ final class TcpEnd {
         leave();
     }
 
-    // What the stack brings.
+    // Calls from the stack.
 
     void receive(Packet p) {
         if (p.is(Packet.RST)) {
@@ -213,7 +213,7 @@ final class TcpEnd {
         }
     }
 
-    /** All connections between two hosts were reset. One that is still being made tries again. */
+    /** Handles a network reset between the two hosts. An outgoing connection that is still in its handshake retries instead of failing. */
     void disconnected() {
         if (stage == Stage.OPEN || (stage == Stage.ACCEPTING && listener != null)) {
             fail(Failure.RESET);
@@ -245,7 +245,7 @@ final class TcpEnd {
     private void onAnswer(Packet p) {
         if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged)) {
             stack.respond(
-                    localEndpoint, remoteEndpoint, p); // the peer still has an earlier connection between these ports
+                    localEndpoint, remoteEndpoint, p); // The peer still has an earlier connection on these ports.
         } else if (p.is(Packet.SYN)) {
             input.open(p);
             if (p.is(Packet.ACK)) {
@@ -254,7 +254,7 @@ final class TcpEnd {
                 acknowledge();
                 onChange.run();
             } else {
-                stage = Stage.ACCEPTING; // both ends connect at the same time
+                stage = Stage.ACCEPTING; // Simultaneous open.
                 send(Packet.SYN, output.sent() - 1, Packet.NO_DATA);
             }
         }
@@ -262,7 +262,7 @@ final class TcpEnd {
 
     private void onConfirmation(Packet p) {
         if (!p.is(Packet.ACK)) {
-            return; // the SYN again. Its answer is sent again when it is time
+            return; // A duplicate SYN. The timer retransmits the SYN-ACK.
         }
         if (!output.isAnswer(p.acknowledged)) {
             stack.respond(localEndpoint, remoteEndpoint, p);
@@ -274,7 +274,7 @@ final class TcpEnd {
             open();
             onPacket(p);
             listener.add(new TcpConnection(this));
-        } // else the peer takes itself for connected, and sends again what it has to say, as on Linux
+        } // Otherwise the backlog is full. As on Linux, the peer considers itself connected and retransmits its data.
     }
 
     private void open() {
@@ -284,7 +284,7 @@ final class TcpEnd {
 
     private void onPacket(Packet p) {
         if (p.acknowledged > output.sent()) {
-            return; // of an earlier connection
+            return; // The packet belongs to an earlier connection.
         }
         keepAlive.heard();
         input.hear(p);
@@ -312,7 +312,7 @@ final class TcpEnd {
         }
     }
 
-    // Sending, and the end.
+    // Sending and teardown.
 
     private void send(int mark, long position, byte[] data) {
         int kind = stage == Stage.CONNECTING ? mark : mark | Packet.ACK;
@@ -345,7 +345,7 @@ final class TcpEnd {
         if (output.isDone()) {
             leave();
         } else {
-            orphan.set(settings.orphanNanos()); // somebody may still wait for what was written
+            orphan.set(settings.orphanNanos()); // The peer may still need the written data.
         }
     }
 
@@ -357,8 +357,7 @@ final class TcpEnd {
     }
 
     private void fail(Failure why) {
-        // Of a peer that had everything and has sent everything, a reset only says that it knows the connection no
-        // more.
+        // If both sides have ended their streams, a reset only means that the peer has already discarded the connection.
         boolean isOver = stage == Stage.OPEN && input.isOver() && output.isEnding();
         failure = isOver ? null : why;
         leave();

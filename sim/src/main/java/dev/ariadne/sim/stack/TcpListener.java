@@ -3,7 +3,7 @@ package dev.ariadne.sim.stack;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** A port on which connections are accepted. */
+/** A listening TCP socket. */
 public final class TcpListener {
     private final NetworkStack stack;
     private final Binding binding;
@@ -22,22 +22,22 @@ public final class TcpListener {
         return binding.port;
     }
 
-    /** The connection that waits longest, or null if none does. */
+    /** Returns the oldest pending connection, or null if no connection is pending. */
     public @Nullable TcpConnection accept() {
         return waiting.poll();
     }
 
-    /** How many connections wait. */
+    /** Returns the number of connections that are waiting to be accepted. */
     public int pending() {
         return waiting.size();
     }
 
-    /** Calls this, from now on, whenever one more connection waits. */
+    /** Sets the callback that runs whenever a new connection is ready to be accepted. */
     public void onChange(Runnable hook) {
         onChange = hook;
     }
 
-    /** Listens no more, and resets the connections that were not accepted. */
+    /** Stops listening, and resets the connections that have not been accepted. */
     public void close() {
         if (!isClosed) {
             isClosed = true;

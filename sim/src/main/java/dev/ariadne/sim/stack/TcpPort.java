@@ -41,7 +41,7 @@ public final class TcpPort {
         return stack.listen(binding, backlog);
     }
 
-    /** Connects from this port. The connection is there once {@link TcpConnection#finishConnect} says so. */
+    /** Starts to connect from this port. {@link TcpConnection#finishConnect} reports when the connection is established. */
     public TcpConnection connect(HostPort remote) throws BindException {
         return connectTo(Endpoint.of(remote));
     }
@@ -52,7 +52,7 @@ public final class TcpPort {
         return stack.connect(binding, remote);
     }
 
-    /** Frees the port, if it was not used. */
+    /** Frees the port, unless a listener or a connection has taken it over. */
     public void close() {
         if (!isUsed) {
             use();

@@ -109,7 +109,7 @@ public final class UdpSocket {
         return Packet.single(Packet.UDP, binding.port, port, data.clone());
     }
 
-    /** Returns the oldest datagram, or null if there is none. */
+    /** Returns the oldest datagram, or null if the receive buffer is empty. */
     public @Nullable Datagram receive() throws IOException {
         Datagram first = received.poll();
         if (first == null) {
@@ -120,7 +120,7 @@ public final class UdpSocket {
         return first;
     }
 
-    /** Returns the length of the oldest datagram, or 0 if there is none. */
+    /** Returns the length of the oldest datagram, or 0 if the receive buffer is empty. */
     public int available() {
         Datagram first = received.peek();
         return first == null ? 0 : first.data().length;
