@@ -21,7 +21,8 @@ class DataSyncTest {
     void only_a_full_sync_saves_an_earlier_creation(Sim sim) {
         sim.diskModel(DiskModel.EXT4);
         assertThat(savesMarker(sim, "fsync", () -> overwriteAndForce(true))).isTrue();
-        assertThat(savesMarker(sim, "fdatasync", () -> overwriteAndForce(false))).isFalse();
+        assertThat(savesMarker(sim, "fdatasync", () -> overwriteAndForce(false)))
+                .isFalse();
         assertThat(savesMarker(sim, "rws", () -> overwrite("rws"))).isTrue();
         assertThat(savesMarker(sim, "rwd", () -> overwrite("rwd"))).isFalse();
     }

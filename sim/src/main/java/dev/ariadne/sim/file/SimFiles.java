@@ -186,7 +186,10 @@ public final class SimFiles {
     public FileChannel standardChannel(@Nullable OutputStream sink) {
         Content content =
                 new DeviceContent(this, "standard stream", null, sink == null ? OutputStream.nullOutputStream() : sink);
-        return new OpenFile(content, "", new OpenMode(sink == null, sink != null, false, OpenMode.Sync.NONE, false, List.of()))
+        return new OpenFile(
+                        content,
+                        "",
+                        new OpenMode(sink == null, sink != null, false, OpenMode.Sync.NONE, false, List.of()))
                 .channel();
     }
 

@@ -337,7 +337,8 @@ final class FileLosses {
     /** Lists the other files that lost data at the same time, in case the ranking is wrong. */
     private void addOtherFiles() {
         List<String> others = simultaneous()
-                .filter(other -> isLoss(other) && other.bytes() > 0 && !other.target().equals(path))
+                .filter(other ->
+                        isLoss(other) && other.bytes() > 0 && !other.target().equals(path))
                 .map(Activity::target)
                 .distinct()
                 .sorted()

@@ -313,10 +313,7 @@ public final class Monitors {
      * @param name describes the monitor or lock, without packages
      * @param acquisition has the stack with which the holder took it; null unless the run is traced
      */
-    record Holding(
-            String name,
-            SimThread owner,
-            @Nullable Throwable acquisition) {}
+    record Holding(String name, SimThread owner, @Nullable Throwable acquisition) {}
 
     /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
     static @Nullable Holding holding(SimThread thread) {
