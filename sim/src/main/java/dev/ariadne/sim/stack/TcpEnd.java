@@ -244,8 +244,7 @@ final class TcpEnd {
 
     private void onAnswer(Packet p) {
         if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged)) {
-            stack.respond(
-                    localEndpoint, remoteEndpoint, p); // The peer still has an earlier connection on these ports.
+            stack.respond(localEndpoint, remoteEndpoint, p); // The peer still has an earlier connection on these ports.
         } else if (p.is(Packet.SYN)) {
             input.open(p);
             if (p.is(Packet.ACK)) {
@@ -357,7 +356,7 @@ final class TcpEnd {
     }
 
     private void fail(Failure why) {
-        // If both sides have ended their streams, a reset only means that the peer has already discarded the connection.
+        // If both sides have ended their streams, a reset only means that the peer has discarded the connection.
         boolean isOver = stage == Stage.OPEN && input.isOver() && output.isEnding();
         failure = isOver ? null : why;
         leave();

@@ -24,13 +24,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Damage comes while jobs are about to run; whether they really run before or after it must not show. */
+/** Corrupts the disk while jobs are about to run. The result must not depend on whether a job actually runs before or after the corruption. */
 class DamageDeterminismTest {
     private static final int SECTOR = 512;
     private static final long SECOND = 1_000_000_000;
     private static final String FILE = "log";
 
-    /** A world in which one process writes a log, reads all of it with every job, and tells what it read. */
+    /**
+     * A world with one process whose jobs each read a whole log file and write to it. The process reports a hash of the bytes that it read.
+     */
     private static final class Run {
         final World world;
         final Nemesis nemesis;
@@ -50,7 +52,7 @@ class DamageDeterminismTest {
             world.runUntil(SECOND);
         }
 
-        /** More often than jobs take to be handed over, so that many fall in between. */
+        /** Returns faults so frequent that many of them occur during the hand-off of a job. */
         private static List<TimedFault> faults(long seed) {
             Draws draws = Draws.of(seed, "faults");
             List<TimedFault> faults = new ArrayList<>();
@@ -92,7 +94,7 @@ class DamageDeterminismTest {
             try {
                 ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
                 file.read(0, bytes);
-                int position = Math.floorMod(job, 32) * SECTOR; // of the bytes before it any may be hit
+                int position = Math.floorMod(job, 32) * SECTOR; // A fault may hit any byte before this position.
                 file.write(position, ByteBuffer.allocate(SECTOR).putLong(job).rewind());
                 file.sync();
                 return Mixer.hash(bytes.array());
@@ -103,7 +105,7 @@ class DamageDeterminismTest {
     }
 
     @Test
-    void what_a_job_reads_of_a_damaged_disk_does_not_depend_on_when_it_really_runs() {
+    void reads_from_a_corrupted_disk_do_not_depend_on_when_the_job_actually_runs() {
         for (long seed = 0; seed < 12; seed++) {
             Run early = new Run(seed, 0);
             assertThat(early.told).as("seed %d", seed).hasSizeGreaterThan(50);

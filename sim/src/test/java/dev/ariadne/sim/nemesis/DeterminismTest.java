@@ -14,15 +14,15 @@ class DeterminismTest {
         return new ToyCluster(seed, new Trace(), jobsRunAt).run().world.trace().hashText();
     }
 
-    /** Change these when the simulator is meant to behave otherwise; never because two machines differ. */
+    /** Update these hashes only for an intended change of the simulator's behaviour, never because two platforms disagree. */
     @Test
-    void seeds_give_the_same_hashes_on_every_machine() {
+    void seeds_give_the_same_hashes_on_every_platform() {
         assertThat(List.of(hash(1, 0), hash(2, 0), hash(3, 0), hash(4, 0)))
                 .containsExactly("732c17856d3069af", "28db1122b32cce1e", "d889f0b9b4223fc4", "2f10a0255c5f31ee");
     }
 
     @Test
-    void seeds_repeat_themselves_in_any_order() {
+    void hashes_do_not_depend_on_the_order_in_which_seeds_run() {
         List<String> up = new ArrayList<>();
         List<String> down = new ArrayList<>();
         for (int seed = 0; seed < 10; seed++) {
@@ -34,7 +34,7 @@ class DeterminismTest {
     }
 
     @Test
-    void a_told_trace_has_the_hash_of_an_untold_one() {
+    void tracing_does_not_change_the_hash() {
         List<String> story = new ArrayList<>();
         ToyCluster told = new ToyCluster(7, new Trace(story::add), 0).run();
         assertThat(told.world.trace().hashText()).isEqualTo(hash(7, 0));
@@ -43,7 +43,7 @@ class DeterminismTest {
 
     @Test
     @Tag("live")
-    void jobs_may_run_early_or_late_within_their_hand_off() {
+    void running_jobs_early_or_late_in_their_hand_off_does_not_change_the_hash() {
         for (long seed :
                 LongStream.concat(LongStream.range(0, 15), LongStream.of(45)).toArray()) {
             String early = hash(seed, 0);

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Damage is permitted while every group of voters keeps a majority whose medium is whole. */
+/** Tests that corruption is permitted only while every voter group keeps a majority of intact disks. */
 class FaultAtlasTest {
     private final World world = new World(1);
     private final SimNetwork network = new SimNetwork(world);
@@ -58,7 +58,7 @@ class FaultAtlasTest {
     }
 
     @Test
-    void damage_stops_at_a_minority() {
+    void corruption_is_limited_to_a_minority() {
         damage(new Fault.BitRot(1, 1), new Fault.BitRot(2, 1), new Fault.BitRot(3, 1), new Fault.Wipe(4, 1));
         assertThat(damaged()).containsExactly(1, 2);
         assertThat(nemesis.effects())
@@ -67,14 +67,14 @@ class FaultAtlasTest {
     }
 
     @Test
-    void who_is_damaged_already_may_be_damaged_more() {
+    void a_corrupted_disk_may_be_corrupted_further() {
         damage(new Fault.BitRot(1, 1), new Fault.BitRot(2, 1), new Fault.Wipe(1, 1));
         assertThat(damaged()).containsExactly(1, 2);
         assertThat(nemesis.effects().get("wipe")).isEqualTo(new Effect(1, 1, 1, 0));
     }
 
     @Test
-    void every_group_counts() {
+    void every_voter_group_is_protected() {
         groups = List.of(List.of(1, 2, 3, 4, 5), List.of(4, 5, 6));
         damage(new Fault.BitRot(4, 1), new Fault.BitRot(5, 1));
         assertThat(damaged()).containsExactly(4);
@@ -88,14 +88,14 @@ class FaultAtlasTest {
     }
 
     @Test
-    void who_votes_nowhere_may_be_damaged() {
+    void a_node_outside_all_voter_groups_may_be_corrupted() {
         groups = List.of(List.of(1));
         damage(new Fault.Wipe(6, 1));
         assertThat(damaged()).containsExactly(6);
     }
 
     @Test
-    void a_group_that_is_beyond_help_does_not_spare_others() {
+    void a_group_without_an_intact_majority_does_not_protect_nodes_outside_it() {
         groups = List.of();
         damage(new Fault.Wipe(1, 1));
         groups = List.of(List.of(1));
@@ -104,7 +104,7 @@ class FaultAtlasTest {
     }
 
     @Test
-    void groups_are_asked_for_when_the_fault_begins() {
+    void groups_are_queried_when_the_fault_begins() {
         groups = List.of(List.of(1));
         nemesis.schedule(List.of(new TimedFault(5, new Fault.BitRot(1, 1))));
         groups = List.of(List.of(1, 2, 3));
@@ -113,7 +113,7 @@ class FaultAtlasTest {
     }
 
     @Test
-    void a_replaced_disk_is_whole_again() {
+    void a_replaced_disk_counts_as_intact() {
         groups = List.of(List.of(1, 2, 3));
         damage(new Fault.Wipe(1, 1_000_000));
         supervisor.process(1).disk().replace();
@@ -122,7 +122,7 @@ class FaultAtlasTest {
     }
 
     @Test
-    void misdirection_is_damage_too_and_a_crash_is_none() {
+    void misdirected_io_counts_as_corruption_but_a_crash_does_not() {
         groups = List.of(List.of(1));
         damage(
                 new Fault.MisdirectedWrite(1),

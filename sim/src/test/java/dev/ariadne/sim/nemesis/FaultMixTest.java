@@ -28,7 +28,7 @@ class FaultMixTest {
     }
 
     @Test
-    void every_fault_is_of_some_kind() {
+    void every_built_in_fault_type_is_generated() {
         TreeSet<String> drawn = new TreeSet<>();
         for (long seed = 0; seed < 20; seed++) {
             FaultMix.draw(seed, NODES, LIMITS)
@@ -36,21 +36,21 @@ class FaultMixTest {
         }
         assertThat(drawn)
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
-                        .filter(type -> type != Fault.Custom.class) // only a test can define these
+                        .filter(type -> type != Fault.Custom.class) // Only a test can define custom faults.
                         .map(Class::getSimpleName)
                         .sorted()
                         .toList());
     }
 
     @Test
-    void by_default_no_medium_is_damaged() {
+    void disk_corruption_is_off_by_default() {
         assertThat(FaultLimits.upTo(1).onMachines().kinds())
                 .hasSize(FaultKind.values().length - 3)
                 .doesNotContain(FaultKind.BIT_ROT, FaultKind.MISDIRECTION, FaultKind.WIPE);
     }
 
     @Test
-    void a_node_is_isolated_only_where_there_is_a_word_for_it() {
+    void isolate_faults_are_generated_only_if_there_are_targets() {
         FaultLimits wordless = FaultLimits.upTo(LIMITS.untilNanos());
         for (long seed = 0; seed < 20; seed++) {
             assertThat(FaultMix.draw(seed, NODES, wordless)).noneMatch(timed -> timed.fault() instanceof Fault.Isolate);
@@ -58,7 +58,7 @@ class FaultMixTest {
     }
 
     @Test
-    void leaving_out_a_kind_leaves_the_others_as_they_were() {
+    void omitting_one_kind_does_not_change_the_other_faults() {
         for (long seed = 0; seed < 20; seed++) {
             for (FaultKind left : FaultKind.values()) {
                 List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
@@ -73,7 +73,7 @@ class FaultMixTest {
     }
 
     @Test
-    void a_mix_that_leaves_nothing_out_has_every_kind_in_every_run() {
+    void a_mix_that_omits_no_kinds_has_every_kind_in_every_run() {
         for (long seed = 0; seed < 100; seed++) {
             for (FaultKind kind : FaultKind.values()) {
                 assertThat(FaultMix.draw(seed, NODES, limits(List.of(kind), false)))
@@ -112,7 +112,7 @@ class FaultMixTest {
     }
 
     @Test
-    void a_network_that_keeps_order_has_the_same_faults_but_for_repetition_and_order() {
+    void an_ordered_network_gets_the_same_faults_without_duplication_or_reordering() {
         for (long seed = 0; seed < 20; seed++) {
             List<TimedFault> any = FaultMix.draw(seed, NODES, LIMITS);
             List<TimedFault> ordered = FaultMix.draw(seed, NODES, LIMITS.withOrder());
@@ -140,7 +140,7 @@ class FaultMixTest {
     }
 
     @Test
-    void a_majority_stays_while_members_stop_and_come_back() {
+    void a_majority_stays_up_while_members_stop_and_restart() {
         List<Integer> nodes = List.of(1, 2, 3, 4, 5);
         boolean someoneWasAwayOverAnothersAbsence = false;
         for (long seed = 0; seed < 20; seed++) {
@@ -163,7 +163,7 @@ class FaultMixTest {
     }
 
     @Test
-    void some_seeds_have_few_kinds_and_some_have_orderly_stops_alone() {
+    void some_seeds_use_few_kinds_and_some_use_only_graceful_stops() {
         FaultLimits many = FaultLimits.upTo(LIMITS.untilNanos()).onMachines();
         List<List<FaultKind>> kinds = new ArrayList<>();
         for (long seed = 0; seed < 100; seed++) {
@@ -176,7 +176,7 @@ class FaultMixTest {
     }
 
     @Test
-    void one_node_alone_has_faults_too() {
+    void a_single_node_is_never_partitioned() {
         for (long seed = 0; seed < 20; seed++) {
             FaultMix.draw(seed, List.of(5), LIMITS).stream()
                     .map(TimedFault::fault)

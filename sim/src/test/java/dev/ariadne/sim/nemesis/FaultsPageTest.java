@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/faults.md} has every fault as a plan says it, and every kind. */
+/** Checks that {@code docs/faults.md} shows every fault in plan syntax and lists every fault kind. */
 class FaultsPageTest {
     private static final Pattern PLANNED = Pattern.compile("`([a-z-]+ [a-z-]+=[^`]*)`");
 
@@ -21,7 +21,7 @@ class FaultsPageTest {
     }
 
     @Test
-    void every_fault_is_there_and_can_be_read() {
+    void every_fault_is_documented_with_a_valid_example() {
         List<Object> shown = PLANNED.matcher(page)
                 .results()
                 .<Object>map(text ->
@@ -32,7 +32,7 @@ class FaultsPageTest {
     }
 
     @Test
-    void every_kind_is_there() {
+    void every_kind_is_documented() {
         assertThat(Stream.of(FaultKind.values()))
                 .allSatisfy(kind -> assertThat(page).contains("`" + kind + "`"));
     }

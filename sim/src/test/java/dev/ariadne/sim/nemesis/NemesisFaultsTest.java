@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Each fault as the nemesis carries it out, and what it says of its effect. */
+/** Tests how the nemesis injects each fault and reports its effect. A fault is "felt" if it affected a message, a call or a process. */
 class NemesisFaultsTest {
     private static final long MILLI = 1_000_000;
     private static final long BEGIN = 100 * MILLI;
@@ -44,7 +44,7 @@ class NemesisFaultsTest {
     // The network.
 
     @Test
-    void a_cut_may_be_of_any_directions() {
+    void a_cut_affects_exactly_the_given_directions() {
         begin(new Fault.Cut(List.of(new Direction(0, 1), new Direction(2, 0)), 50 * MILLI));
         assertThat(cluster.network.isCut(0, 1)).isTrue();
         assertThat(cluster.network.isCut(2, 0)).isTrue();
@@ -55,7 +55,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_word_isolates_the_node_that_it_means_then() {
+    void isolate_cuts_off_the_node_that_the_target_resolves_to() {
         begin(new Fault.Isolate("first", 50 * MILLI));
         assertThat(cluster.network.isCut(0, 1)).isTrue();
         assertThat(cluster.network.isCut(2, 0)).isTrue();
@@ -68,7 +68,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_word_that_means_no_node_isolates_none() {
+    void isolate_has_no_effect_if_the_target_resolves_to_no_node() {
         begin(new Fault.Isolate("none", 50 * MILLI));
         assertThat(cluster.network.isCut(0, 1)).isFalse();
         assertThat(effect("isolate")).isEqualTo(NOT_FELT);
@@ -85,7 +85,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_node_hangs_until_a_word_means_another_one() {
+    void a_node_hangs_until_the_target_moves_to_another_node() {
         int[] first = {0};
         cluster.nemesis.resolveWith(word -> OptionalInt.of(first[0]));
         begin(new Fault.Hang("first", 20 * MILLI, 10 * MILLI, 500 * MILLI));
@@ -99,11 +99,11 @@ class NemesisFaultsTest {
         assertThat(cluster.network.counters(1, 0).underWay()).as("to it").isLessThan(5);
         assertThat(cluster.network.counters(0, 1).underWay()).as("from it").isLessThan(5);
         assertThat(effect("hang")).isEqualTo(FELT);
-        runFor(500 * MILLI); // and its latest end is no end of anything
+        runFor(500 * MILLI); // Reaching the fault's maximum duration must not end it a second time.
     }
 
     @Test
-    void a_reset_is_felt_by_what_is_under_way_either_way() {
+    void a_reset_is_felt_by_messages_in_flight_in_either_direction() {
         LinkQuality slow = LinkQuality.of(new Latency.Constant(50 * MILLI));
         cluster.nemesis.schedule(List.of(
                 new TimedFault(BEGIN / 2, new Fault.BadLink(1, 0, slow, BEGIN)),
@@ -117,7 +117,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_bad_link_is_bad_in_one_direction_alone_and_returns_to_what_all_have() {
+    void a_bad_link_affects_one_direction_and_then_returns_to_the_common_quality() {
         LinkQuality lossy = LinkQuality.GOOD.withLoss(0.5);
         LinkQuality slow = LinkQuality.GOOD.withLatency(new Latency.Constant(MILLI));
         cluster.nemesis.schedule(List.of(
@@ -136,7 +136,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_network_that_is_as_good_as_ever_is_not_felt() {
+    void a_network_fault_that_affects_no_message_is_not_felt() {
         begin(new Fault.Network(LinkQuality.GOOD.withLoss(1e-12), 50 * MILLI));
         runFor(60 * MILLI);
         assertThat(effect("network")).isEqualTo(NOT_FELT);
@@ -145,7 +145,7 @@ class NemesisFaultsTest {
     // Disks.
 
     @Test
-    void faults_of_disk_calls_are_felt_by_calls() {
+    void disk_call_faults_are_felt_only_if_they_affect_a_call() {
         begin(new Fault.ShortTransfers(0, DiskCall.WRITE, 3, false, 50 * MILLI));
         cluster.nemesis.schedule(List.of(
                 new TimedFault(BEGIN + 1, new Fault.StallDisk(1, 20 * MILLI)),
@@ -162,7 +162,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_full_disk_is_felt_by_who_needs_room() {
+    void a_full_disk_is_felt_by_a_process_that_needs_space() {
         cluster.supervisor.add(9, NemesisFaultsTest::bootWithFile, DiskTiming.SSD);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(BEGIN, new Fault.FillDisk(9, 0, 50 * MILLI)),
@@ -192,7 +192,7 @@ class NemesisFaultsTest {
     // Processes.
 
     @Test
-    void power_is_lost_by_all_at_once() {
+    void a_power_loss_crashes_all_nodes_at_once() {
         begin(new Fault.PowerLoss(10 * MILLI));
         assertThat(cluster.ended).containsOnly("crashed: POWER_FAILURE").hasSize(3);
         runFor(20 * MILLI);
@@ -201,7 +201,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_rolling_restart_takes_one_process_after_the_other() {
+    void a_rolling_restart_restarts_one_process_at_a_time() {
         begin(new Fault.RollingRestart(10 * MILLI, 5 * MILLI));
         for (int node : ToyCluster.NODES) {
             assertThat(cluster.supervisor.processes().stream()
@@ -215,7 +215,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_crash_into_recovery_ends_the_boot_after_the_first_crash() {
+    void a_crash_in_recovery_interrupts_the_boot_that_follows_the_first_crash() {
         begin(new Fault.CrashInRecovery(1, 2, 500, Crash.PROCESS_KILL, 10 * MILLI));
         assertThat(cluster.ended).containsExactly("crashed: PROCESS_KILL");
         cluster.world.runUntil(() -> cluster.ended.size() == 2, 2 * BEGIN, Long.MAX_VALUE);
@@ -227,7 +227,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_crash_into_recovery_is_void_if_the_boot_needs_fewer_calls() {
+    void a_crash_in_recovery_is_not_felt_if_the_boot_makes_too_few_calls() {
         begin(new Fault.CrashInRecovery(1, 100, 500, Crash.PROCESS_KILL, 10 * MILLI));
         runFor(ToyCluster.SECOND);
         assertThat(cluster.ended).hasSize(1);
@@ -235,7 +235,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_slow_processor_is_felt_by_events_that_wait_and_ends() {
+    void a_slow_cpu_delays_events_until_the_fault_ends() {
         begin(new Fault.SlowCpu(1, 10, MILLI, 50 * MILLI));
         runFor(60 * MILLI);
         long delayed = cluster.supervisor.process(1).eventsDelayed();
@@ -258,7 +258,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void healing_ends_slowness_and_crashes_that_wait_for_a_boot() {
+    void healing_ends_slowdowns_and_cancels_pending_crashes_in_recovery() {
         begin(new Fault.SlowCpu(1, 10, MILLI, ToyCluster.SECOND));
         cluster.nemesis.schedule(
                 List.of(new TimedFault(2 * BEGIN, new Fault.CrashInRecovery(0, 1, 500, Crash.PROCESS_KILL, BEGIN))));
@@ -272,7 +272,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void faults_of_who_is_down_already_are_not_felt() {
+    void faults_on_a_node_that_is_already_down_are_not_felt() {
         cluster.supervisor.crash(1, Crash.PROCESS_KILL);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(BEGIN, new Fault.Crash(1, Crash.PROCESS_KILL, ToyCluster.SECOND)),
@@ -291,7 +291,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void what_was_in_force_when_healed_is_felt_by_what_came_before_alone() {
+    void a_healed_fault_is_not_felt_by_later_messages() {
         begin(new Fault.Network(LinkQuality.GOOD.withLatency(new Latency.Constant(5)), ToyCluster.SECOND));
         cluster.nemesis.heal();
         runFor(ToyCluster.SECOND);
@@ -299,7 +299,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void who_is_stopped_comes_back_and_a_word_says_who_that_is() {
+    void stop_target_stops_and_restarts_the_node_that_the_target_resolves_to() {
         begin(new Fault.StopTarget("first", 50 * MILLI));
         runFor(1);
         assertThat(cluster.supervisor.process(0).state()).isEqualTo(State.DOWN);
@@ -310,7 +310,7 @@ class NemesisFaultsTest {
     }
 
     @Test
-    void a_process_that_ends_in_order_is_not_killed_and_one_that_does_not_end_is() {
+    void a_graceful_stop_kills_a_process_only_if_it_is_still_up_at_the_restart_time() {
         List<String> heard = new ArrayList<>();
         cluster.supervisor.add(
                 7,

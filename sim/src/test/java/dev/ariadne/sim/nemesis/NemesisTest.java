@@ -26,7 +26,7 @@ class NemesisTest {
     }
 
     @Test
-    void promises_hold_under_many_mixes_of_faults_and_every_way_to_end_is_seen() {
+    void durability_holds_under_random_faults_that_cause_crashes_and_halts() {
         List<String> ended = new ArrayList<>();
         for (long seed = 100; seed < 120; seed++) {
             ended.addAll(new ToyCluster(seed).run().ended);
@@ -36,7 +36,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_boot_may_fail_and_be_tried_again() {
+    void a_failed_boot_is_retried() {
         ToyCluster cluster = run(
                 new Fault.Crash(1, Crash.PROCESS_KILL, 10 * MILLI),
                 new Fault.FailDisk(1, DiskCall.SYNC, 1, ToyCluster.SECOND));
@@ -44,7 +44,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_crash_brings_its_restart() {
+    void a_crashed_node_restarts_after_its_downtime() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(
                 List.of(new TimedFault(100 * MILLI, new Fault.Crash(1, Crash.POWER_FAILURE, 50 * MILLI))));
@@ -56,7 +56,7 @@ class NemesisTest {
     }
 
     @Test
-    void an_aimed_crash_lands_inside_the_call_it_is_aimed_at() {
+    void a_crash_in_call_occurs_inside_the_selected_call() {
         List<String> story = new ArrayList<>();
         ToyCluster cluster = new ToyCluster(1, new Trace(story::add), 0);
         cluster.nemesis.schedule(List.of(new TimedFault(
@@ -73,10 +73,10 @@ class NemesisTest {
     }
 
     @Test
-    void an_aimed_crash_is_void_once_the_process_has_stopped() {
+    void a_crash_in_call_is_cancelled_when_the_process_stops() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
-                new TimedFault( // more than 200 ms after a sync that is over long before the other crash
+                new TimedFault( // Due over 200 ms after a sync that ends long before the other crash.
                         100 * MILLI, new Fault.CrashInCall(1, DiskCall.SYNC, 1, 1_000_000, Crash.PROCESS_KILL, 0)),
                 new TimedFault(110 * MILLI, new Fault.Crash(1, Crash.POWER_FAILURE, 0))));
         cluster.world.runUntil(ToyCluster.SECOND);
@@ -97,7 +97,7 @@ class NemesisTest {
     }
 
     @Test
-    void partitions_that_overlap_end_one_by_one() {
+    void overlapping_partitions_end_independently() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10, new Fault.Partition(List.of(List.of(0), List.of(1, 2)), 100)),
@@ -114,7 +114,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_partition_lasts_as_long_as_it_is_to() {
+    void a_partition_lasts_exactly_its_duration() {
         ToyCluster cluster = new ToyCluster(1);
         long nanos = 5_000_000_000L;
         Fault partition = new Fault.Partition(List.of(List.of(0), List.of(1, 2)), nanos);
@@ -126,7 +126,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_bad_network_ends_with_the_last_spell_of_it() {
+    void overlapping_network_faults_end_when_the_last_one_ends() {
         ToyCluster cluster = new ToyCluster(1);
         LinkQuality lossy = LinkQuality.GOOD.withLoss(0.5);
         LinkQuality slow = LinkQuality.GOOD.withLatency(new Latency.Uniform(1, 3));
@@ -141,7 +141,7 @@ class NemesisTest {
     }
 
     @Test
-    void clocks_and_pauses_end_too() {
+    void the_cluster_survives_pauses_clock_faults_and_a_slow_disk() {
         ToyCluster cluster = run(
                 new Fault.Pause(0, 50 * MILLI),
                 new Fault.Drift(1, -1_000_000, 50 * MILLI),
@@ -151,7 +151,7 @@ class NemesisTest {
     }
 
     @Test
-    void healing_drops_what_was_still_planned() {
+    void healing_cancels_pending_faults() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.Crash(0, Crash.PROCESS_KILL, ToyCluster.SECOND)),
@@ -170,7 +170,7 @@ class NemesisTest {
     }
 
     @Test
-    void healing_a_core_leaves_everything_else_as_it_is_for_good() {
+    void healing_a_subset_leaves_faults_outside_it_active_permanently() {
         LinkQuality slow = LinkQuality.GOOD.withLatency(new Latency.Uniform(1, 3));
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
@@ -196,7 +196,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_process_outside_the_core_stays_down_and_one_inside_is_kept_up() {
+    void only_processes_in_the_healed_subset_are_restarted() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.Crash(0, Crash.PROCESS_KILL, 50 * MILLI)),
@@ -211,7 +211,7 @@ class NemesisTest {
     }
 
     @Test
-    void disks_outside_the_core_keep_the_faults_they_have_and_get_no_more() {
+    void disks_outside_the_healed_subset_keep_their_active_faults_and_get_no_new_ones() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.SlowDisk(2, 50, 20 * MILLI)),
@@ -227,7 +227,7 @@ class NemesisTest {
     }
 
     @Test
-    void who_stops_after_healing_over_a_fault_from_before_comes_back() {
+    void a_process_that_halts_after_healing_because_of_an_earlier_fault_is_restarted() {
         ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(100 * MILLI, new Fault.SlowDisk(1, 1_000, ToyCluster.SECOND)),
@@ -241,7 +241,7 @@ class NemesisTest {
     }
 
     @Test
-    void a_fault_of_an_unknown_process_is_refused_at_once() {
+    void a_fault_for_an_unknown_process_is_rejected_immediately() {
         ToyCluster cluster = new ToyCluster(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.nemesis.schedule(List.of(new TimedFault(0, new Fault.SlowDisk(9, 2, 1)))))

@@ -16,7 +16,7 @@ class PartitionShapesTest {
         return IntStream.rangeClosed(1, count).boxed().toList();
     }
 
-    /** Whom a node hears, itself included. */
+    /** Returns the nodes whose messages reach the given node, including the node itself. */
     private static Set<Integer> heardBy(int node, int count, Fault fault) {
         List<Direction> cut = ((Fault.Cut) fault).links();
         TreeSet<Integer> heard = new TreeSet<>();
@@ -29,7 +29,7 @@ class PartitionShapesTest {
     }
 
     @Test
-    void in_a_ring_all_hear_a_majority_and_no_two_the_same() {
+    void in_a_ring_each_node_receives_from_a_different_majority() {
         for (int count = 3; count <= 9; count++) {
             List<Set<Integer>> majorities = new ArrayList<>();
             for (int node : nodes(count)) {
@@ -43,7 +43,7 @@ class PartitionShapesTest {
     }
 
     @Test
-    void a_bridge_hears_all_and_the_banks_do_not_hear_each_other() {
+    void a_bridge_node_receives_from_both_sides_while_the_sides_are_separated() {
         Fault bridge = PartitionShapes.bridge(nodes(5), 1);
         assertThat(heardBy(1, 5, bridge)).containsExactly(1, 2, 3, 4, 5);
         assertThat(heardBy(2, 5, bridge)).isEqualTo(heardBy(3, 5, bridge)).containsExactly(1, 2, 3);
@@ -53,20 +53,20 @@ class PartitionShapesTest {
     }
 
     @Test
-    void one_half_hears_the_others_and_is_not_heard() {
+    void in_a_one_way_partition_one_side_receives_but_cannot_send_to_the_other() {
         Fault unheard = PartitionShapes.unheard(nodes(5), 1);
         assertThat(heardBy(1, 5, unheard)).containsExactly(1, 2, 3, 4, 5);
         assertThat(heardBy(5, 5, unheard)).containsExactly(3, 4, 5);
     }
 
     @Test
-    void a_few_are_apart_from_the_rest() {
+    void apart_separates_the_first_nodes_from_the_rest() {
         assertThat(PartitionShapes.apart(nodes(3), 1, 7))
                 .isEqualTo(new Fault.Partition(List.of(List.of(1), List.of(2, 3)), 7));
     }
 
     @Test
-    void orders_are_shuffled_by_chance_and_hold_every_node() {
+    void shuffling_produces_every_permutation_of_the_nodes() {
         TreeSet<String> orders = new TreeSet<>();
         for (long seed = 0; seed < 100; seed++) {
             List<Integer> order = PartitionShapes.shuffled(nodes(3), Draws.of(seed, "order"));

@@ -83,7 +83,7 @@ class PlanTextTest {
             """;
 
     @Test
-    void every_kind_of_fault_comes_back_as_it_was() throws PlanFormatException {
+    void every_fault_type_survives_a_round_trip() throws PlanFormatException {
         assertThat(ONE_OF_EACH.stream().map(fault -> (Object) fault.getClass()))
                 .containsExactlyInAnyOrder((Object[]) Fault.class.getPermittedSubclasses());
         Plan plan = new Plan(
@@ -96,7 +96,7 @@ class PlanTextTest {
     }
 
     @Property(seed = "4711")
-    void drawn_plans_come_back_as_they_were(@ForAll long seed, @ForAll @IntRange(min = 1, max = 9) int nodes)
+    void random_plans_survive_a_round_trip(@ForAll long seed, @ForAll @IntRange(min = 1, max = 9) int nodes)
             throws PlanFormatException {
         List<Integer> ids = new ArrayList<>();
         List<TimedOperation> operations = new ArrayList<>();
@@ -113,7 +113,7 @@ class PlanTextTest {
     }
 
     @Test
-    void a_plan_reads_as_written_by_hand() throws PlanFormatException {
+    void a_handwritten_plan_is_parsed() throws PlanFormatException {
         Plan plan = PlanText.read(GOOD);
         assertThat(plan.scenario()).isEqualTo("storm");
         assertThat(plan.seed()).isEqualTo(-7);
@@ -126,7 +126,7 @@ class PlanTextTest {
     }
 
     @Test
-    void a_plan_that_was_cut_off_anywhere_is_refused() {
+    void a_plan_truncated_at_any_position_is_rejected() {
         String text = GOOD.stripTrailing();
         for (int length = 0; length < text.length(); length++) {
             String cut = text.substring(0, length);
@@ -157,7 +157,7 @@ class PlanTextTest {
                 "op 5 put; op 5; plan line 8: expected 'op TIME OPERATION'",
                 "end; end end; plan line 10: expected scenario, seed, knob, fault, op or end, found 'end'",
             })
-    void a_damaged_line_is_named_with_its_cause(String good, String damaged, String message) {
+    void an_invalid_line_is_reported_with_its_number_and_cause(String good, String damaged, String message) {
         String text = GOOD.replace(good, damaged).replace("op 5 k1 v1", "op 5");
         assertThatThrownBy(() -> PlanText.read(text))
                 .isInstanceOf(PlanFormatException.class)
@@ -165,7 +165,7 @@ class PlanTextTest {
     }
 
     @Test
-    void faults_of_a_plan_are_in_order_of_time() {
+    void a_plan_rejects_faults_that_are_not_in_time_order() {
         TimedFault late = new TimedFault(2, new Fault.Restart(0));
         TimedFault early = new TimedFault(1, new Fault.Restart(0));
         assertThatIllegalArgumentException()

@@ -42,7 +42,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void the_file_system_is_never_left_out() {
+    void the_file_system_knob_is_never_removed() {
         TreeMap<String, String> knobs = new TreeMap<>(plan().knobs());
         knobs.put(DiskModel.KNOB, "xfs");
 
@@ -52,7 +52,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void what_the_failure_needs_is_left() {
+    void shrinking_keeps_only_the_parts_that_the_failure_needs() {
         Predicate<Plan> fails = plan -> asks(plan, 17)
                 && asks(plan, 211)
                 && crashes(plan, 3)
@@ -67,8 +67,8 @@ class ShrinkerTest {
     }
 
     @Test
-    void what_is_needed_only_beside_something_else_goes_with_it() {
-        // operation 5 is needed while any fault is left, which none is in the end
+    void an_operation_needed_only_with_faults_is_removed_with_them() {
+        // Operation 5 is needed only while a fault remains, and shrinking removes all faults.
         Predicate<Plan> fails = plan -> asks(plan, 9) && (plan.faults().isEmpty() || asks(plan, 5));
 
         assertThat(Shrinker.shrink(plan(), fails, MANY).operations())
@@ -77,14 +77,14 @@ class ShrinkerTest {
     }
 
     @Test
-    void nothing_may_be_left() {
+    void a_plan_can_shrink_to_empty() {
         Plan least = Shrinker.shrink(plan(), plan -> true, MANY);
 
         assertThat(PlanText.write(least)).isEqualTo("ariadne-plan 1\nscenario toy\nseed 7\nend\n");
     }
 
     @Test
-    void few_trials_are_enough_where_little_is_needed() {
+    void a_failure_that_needs_one_operation_shrinks_in_few_trials() {
         AtomicInteger asked = new AtomicInteger();
 
         Shrinker.shrink(
@@ -122,7 +122,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void a_failure_that_needs_load_but_none_in_particular_takes_few_long_runs() {
+    void a_failure_that_needs_any_four_operations_shrinks_with_few_long_runs() {
         AtomicInteger operations = new AtomicInteger();
 
         Plan least = Shrinker.shrink(
@@ -138,7 +138,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void trials_are_counted() {
+    void shrinking_stops_at_the_trial_limit() {
         AtomicInteger asked = new AtomicInteger();
 
         Plan smaller = Shrinker.shrink(
@@ -149,12 +149,12 @@ class ShrinkerTest {
                 },
                 10);
 
-        assertThat(asked.get()).isEqualTo(11); // and once to see that it fails at all
+        assertThat(asked.get()).isEqualTo(11); // Ten trials, plus one to confirm the failure.
         assertThat(asks(smaller, 100) && crashes(smaller, 3)).isTrue();
     }
 
     @Test
-    void a_plan_that_does_not_fail_is_refused() {
+    void a_plan_that_does_not_fail_is_rejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Shrinker.shrink(plan(), plan -> false, MANY))
                 .withMessage("the plan does not fail");

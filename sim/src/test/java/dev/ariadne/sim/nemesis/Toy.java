@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A toy of a replicated counter: every node counts the pings of its peers, keeps the count on its disk through an actor, and answers
- * a ping only once the count is durable. The same file is written over and over, so a count can be lost only with its sync.
+ * A toy replicated counter. Each node counts the pings from its peers, writes the count to disk through an actor, and acknowledges a ping only
+ * once the count is durable. It always overwrites the same file, so a count can be lost only if its sync is lost.
  */
 final class Toy implements Program {
     static final String FILE = "count";
     private final int nodes;
     private final Consumer<Long> promised;
 
-    /** Told of every count that was promised to a peer. */
+    /** @param promised receives every count that is acknowledged to a peer */
     Toy(int nodes, Consumer<Long> promised) {
         this.nodes = nodes;
         this.promised = promised;
@@ -67,7 +67,7 @@ final class Toy implements Program {
             this.host = host;
             this.pauses = host.draws("toy.pause");
             this.count = read(file);
-            file.sync(); // it may come from the page cache alone
+            file.sync(); // The count may exist only in the page cache.
             this.store = host.<Job, Job>startActor(
                     "store",
                     (jobs, answers) -> {

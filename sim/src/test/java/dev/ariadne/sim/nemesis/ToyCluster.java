@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Three toys, a nemesis, and an oracle: whatever was promised is durable at that instant. */
+/** Three {@link Toy} nodes, a nemesis, and an oracle that checks after every event that all acknowledged counts are durable. */
 final class ToyCluster implements SupervisorListener {
     static final long SECOND = 1_000_000_000;
     static final List<Integer> NODES = List.of(0, 1, 2);
 
-    /** What a toy promises is nowhere but on its own disk. */
+    /** Each node is its own voter group, because its count is stored only on its own disk. */
     private static final List<List<Integer>> EACH_ALONE = List.of(List.of(0), List.of(1), List.of(2));
 
     final World world;
@@ -55,10 +55,10 @@ final class ToyCluster implements SupervisorListener {
         world.afterEveryEvent(this::checkPromises);
     }
 
-    /** Runs under drawn faults for three seconds, heals, and demands progress of every node. */
+    /** Runs random faults for three seconds, heals them, and asserts that every node makes progress. */
     ToyCluster run() {
         FaultLimits limits = FaultLimits.upTo(3 * SECOND).withTargets(List.of("first", "none"));
-        // all kinds that there were when the hashes of DeterminismTest were taken
+        // Only the kinds that the hashes in DeterminismTest were recorded with.
         FaultKind[] kinds = Stream.of(FaultKind.values())
                 .filter(kind -> kind != FaultKind.WALL_CLOCK && kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
                 .toArray(FaultKind[]::new);

@@ -23,13 +23,13 @@ class LatencyTest {
             new Latency.Bimodal(new Latency.Constant(MIN), new Latency.Uniform(2 * MIN, MAX), 0.25));
 
     @Test
-    void the_examples_are_one_of_each() {
+    void the_examples_cover_every_latency_type() {
         assertThat(ALL.stream().map(latency -> (Object) latency.getClass()))
                 .containsExactlyInAnyOrder((Object[]) Latency.class.getPermittedSubclasses());
     }
 
     @Property(seed = "11")
-    void delays_are_bounded_and_grow_with_the_share(
+    void delays_are_bounded_and_increase_with_the_quantile(
             @ForAll @DoubleRange(max = 1, maxIncluded = false) double one,
             @ForAll @DoubleRange(max = 1, maxIncluded = false) double other) {
         for (Latency latency : ALL) {
@@ -41,7 +41,7 @@ class LatencyTest {
     }
 
     @Test
-    void the_largest_draw_gives_the_longest_delay_and_no_longer_one() {
+    void the_largest_quantile_does_not_exceed_the_maximum_delay() {
         double largest = Math.nextDown(1.0);
         assertThat(ALL.stream().map(latency -> latency.nanos(largest)).toList())
                 .containsExactly(MIN, MAX, MIN + 73_473, MAX - 1, MAX);
@@ -49,9 +49,9 @@ class LatencyTest {
     }
 
     @Test
-    void delays_are_spread_as_the_distributions_say() {
+    void delays_follow_their_distributions() {
         assertThat(median(new Latency.Uniform(0, 1_000))).isBetween(450L, 550L);
-        assertThat(median(new Latency.Exponential(0, 1_000, MAX))).isBetween(640L, 750L); // ln 2
+        assertThat(median(new Latency.Exponential(0, 1_000, MAX))).isBetween(640L, 750L); // mean times ln 2
         assertThat(median(new Latency.HeavyTail(1_000, 1, MAX))).isBetween(1_900L, 2_100L);
         List<Long> tail = drawn(new Latency.HeavyTail(1_000, 1, MAX));
         assertThat(tail.stream().filter(nanos -> nanos > 100_000).count())
@@ -77,7 +77,7 @@ class LatencyTest {
     }
 
     @Test
-    void senseless_latencies_are_refused() {
+    void invalid_latency_parameters_are_rejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new Latency.Constant(-1));
         assertThatIllegalArgumentException().isThrownBy(() -> new Latency.Uniform(2, 1));
         assertThatIllegalArgumentException().isThrownBy(() -> new Latency.Exponential(1, 9, 8));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What may befall messages beyond delay and loss. */
+/** Tests network faults other than delay and loss. */
 class NetworkFaultsTest {
     private static final LinkQuality PLAIN = LinkQuality.of(new Latency.Constant(100));
 
@@ -38,9 +38,9 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_slow_link_delays_what_comes_behind() {
+    void limited_bandwidth_delays_later_messages() {
         listen(1);
-        network.quality(0, 1, PLAIN.withBandwidth(1_000_000, 0)); // a byte each µs
+        network.quality(0, 1, PLAIN.withBandwidth(1_000_000, 0)); // One byte per microsecond.
         send(1, 10);
         send(2, 20);
         world.runUntil(5_000);
@@ -50,7 +50,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_message_that_does_not_fit_into_the_queue_is_dropped_unless_nothing_waits() {
+    void a_message_that_does_not_fit_into_the_queue_is_dropped_unless_the_queue_is_empty() {
         listen(1);
         network.quality(0, 1, PLAIN.withBandwidth(1_000_000, 30));
         send(1, 50);
@@ -65,7 +65,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_link_that_keeps_order_lets_no_message_overtake() {
+    void an_ordered_link_does_not_reorder_messages() {
         listen(1);
         network.quality(0, 1, PLAIN.withLatency(new Latency.Uniform(0, 1_000_000)));
         deliverTen();
@@ -88,7 +88,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_duplicate_may_come_long_after() {
+    void a_duplicate_can_arrive_long_after_the_original() {
         listen(1);
         network.quality(0, 1, PLAIN.withDuplicates(1, 3_600_000_000_000L));
         send(1, 1);
@@ -114,7 +114,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void one_direction_may_have_a_quality_of_its_own_until_it_has_that_of_all_again() {
+    void a_quality_override_applies_to_one_direction_until_it_is_removed() {
         LinkQuality slow = LinkQuality.of(new Latency.Constant(5_000));
         network.quality(0, 1, slow);
         network.quality(PLAIN);
@@ -125,7 +125,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_clog_holds_what_arrives_and_delivers_it_in_order_at_the_end() {
+    void a_clog_holds_messages_and_delivers_them_in_order_when_it_ends() {
         listen(1);
         send(1, 1);
         network.clog(0, 1);
@@ -148,19 +148,19 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void who_arrives_while_a_clog_is_being_emptied_waits_behind() {
+    void a_message_that_arrives_while_a_clog_drains_waits_behind_the_held_messages() {
         listen(1);
         send(1, 1);
         send(2, 1);
         network.clog(0, 1);
         world.schedule(200, () -> send(3, 1));
-        world.schedule(300, () -> network.unclog(0, 1)); // before the third arrives, at the same time
+        world.schedule(300, () -> network.unclog(0, 1)); // Runs at the same time as the third arrival, but before it.
         world.runUntil(1_000);
         assertThat(heard).containsExactly("1@300", "2@300", "3@300");
     }
 
     @Test
-    void what_is_held_stays_held_when_the_link_is_clogged_again_and_is_lost_when_it_is_cut() {
+    void a_held_message_stays_held_by_a_new_clog_and_is_dropped_by_a_cut() {
         listen(1);
         network.clog(0, 1);
         send(1, 1);
@@ -177,7 +177,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void a_reset_loses_what_is_under_way_both_ways_and_both_ends_hear_of_it() {
+    void a_reset_drops_messages_in_flight_in_both_directions_and_notifies_both_ends() {
         listen(0);
         listen(1);
         network.clog(1, 0);
@@ -195,7 +195,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void restoring_links_takes_their_clogs_back() {
+    void restoring_links_removes_their_clogs() {
         listen(1);
         listen(2);
         network.clog(0, 1);

@@ -18,7 +18,7 @@ class SimNetworkTest {
     private final World world = new World(3);
     private final SimNetwork network = new SimNetwork(world);
 
-    /** Messages by number, with the times of their arrivals. */
+    /** The arrival times of each message, by message number. */
     private final TreeMap<Integer, List<Long>> arrivals = new TreeMap<>();
 
     private final List<Integer> order = new ArrayList<>();
@@ -44,7 +44,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void a_plain_link_delivers_everything_in_order() {
+    void a_fault_free_link_delivers_all_messages_in_order() {
         network.quality(PLAIN);
         receiveAt(1);
         sendMany(0, 1);
@@ -54,7 +54,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void bytes_are_copied_at_the_door() {
+    void a_message_is_copied_when_it_is_sent() {
         network.quality(PLAIN);
         receiveAt(1);
         byte[] message = bytes(5);
@@ -65,7 +65,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void a_bad_link_loses_repeats_reorders_and_damages_about_as_often_as_told() {
+    void a_bad_link_reorders_messages_and_loses_duplicates_and_corrupts_them_at_the_configured_rates() {
         network.quality(PLAIN.withLatency(new Latency.Uniform(100, 10_100))
                 .withLoss(0.1)
                 .withDuplicates(0.2, 1_000_000)
@@ -83,7 +83,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void a_tail_makes_few_messages_very_late() {
+    void a_bimodal_latency_delays_a_few_messages_greatly() {
         network.quality(PLAIN.withLatency(
                 new Latency.Bimodal(new Latency.Constant(100), new Latency.Uniform(101, 1_000_000_000), 0.05)));
         receiveAt(1);
@@ -95,7 +95,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void taking_one_fault_away_leaves_the_others_as_they_were() {
+    void removing_one_fault_does_not_change_the_other_faults() {
         LinkQuality all = PLAIN.withLatency(new Latency.Uniform(100, 10_100))
                 .withDuplicates(0.2, 1_000_000)
                 .withLoss(0.2);
@@ -116,7 +116,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void cuts_add_up_and_each_needs_a_mend_of_its_own() {
+    void each_cut_needs_its_own_mend() {
         network.cut(0, 2);
         network.cut(0, 2);
         network.mend(0, 2);
@@ -128,7 +128,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void restoring_spares_links_of_which_an_end_does_not_pass_now_and_later() {
+    void restore_skips_existing_and_future_links_with_an_excluded_endpoint() {
         LinkQuality bad = PLAIN.withLoss(0.5);
         network.quality(bad);
         network.cut(0, 1);
@@ -144,7 +144,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void a_one_way_cut_leaves_the_other_way() {
+    void a_one_way_cut_does_not_affect_the_reverse_direction() {
         network.quality(PLAIN);
         receiveAt(0);
         receiveAt(1);
@@ -157,7 +157,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void a_cut_also_stops_what_is_under_way() {
+    void a_cut_drops_messages_in_flight() {
         network.quality(PLAIN);
         receiveAt(1);
         network.send(0, 1, bytes(1), "m");
@@ -167,7 +167,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void nobody_receives_for_an_endpoint_that_is_gone() {
+    void messages_to_an_unregistered_endpoint_are_dropped() {
         receiveAt(1);
         network.unregister(1);
         network.send(0, 1, bytes(1), "m");
@@ -178,7 +178,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void an_endpoint_out_of_range_is_refused() {
+    void an_endpoint_out_of_range_is_rejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> network.send(-1, 0, bytes(1), "m"))
                 .withMessageContaining("-1");

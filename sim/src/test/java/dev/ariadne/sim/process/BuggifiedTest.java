@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a process is told at its points. */
+/** Tests the buggify decisions that a process receives. */
 class BuggifiedTest {
     private final List<Boolean> onLoop = new ArrayList<>();
     private final List<Boolean> inActor = new ArrayList<>();
 
     @Test
-    void without_a_buggify_no_point_fires() {
+    void no_point_fires_when_buggify_is_off() {
         play(new World(1), 0, Buggify.off());
         assertThat(onLoop).hasSizeGreaterThan(50).containsOnly(false);
     }
 
     @Test
-    void a_loop_and_an_actor_that_ask_at_the_same_point_do_not_take_turns() {
+    void the_loop_and_an_actor_get_independent_decisions_at_the_same_point() {
         play(new World(1), 0, new Buggify(1, 1, 0.5));
         List<Boolean> early = List.copyOf(inActor);
         List<Boolean> loop = List.copyOf(onLoop);
@@ -36,7 +36,7 @@ class BuggifiedTest {
     }
 
     @Test
-    void a_new_incarnation_is_told_anew_however_often_the_last_one_asked() {
+    void decisions_of_a_new_incarnation_do_not_depend_on_the_previous_number_of_calls() {
         List<Boolean> second = secondLife(20_000_000);
         assertThat(secondLife(90_000_000)).hasSizeGreaterThan(50).isEqualTo(second);
     }
@@ -60,7 +60,7 @@ class BuggifiedTest {
         world.runUntil(150_000_000);
     }
 
-    /** Asks a hundred times on the loop, and as often in an actor that is handed a job each time. */
+    /** Evaluates the buggify point on the loop at each of about 100 ticks, and in an actor that gets one job per tick. */
     private Supervisor begin(World world, double jobsRunAt, Buggify buggify) {
         Supervisor supervisor = new Supervisor(world, new SimNetwork(world), new SupervisorListener() {});
         supervisor.runJobsAt(jobsRunAt);
@@ -83,7 +83,8 @@ class BuggifiedTest {
     private void tick(Host host, Consumer<Integer> worker, int tick) {
         worker.accept(tick);
         onLoop.add(host.buggify("point"));
-        if (tick < 100) { // every other time soon enough that the loop asks again before a job that runs late
+        if (tick < 100) {
+            // Every other delay is so short that the loop evaluates the point again before a late job runs.
             host.after(tick % 2 == 0 ? 1_000 : 1_999_000, () -> tick(host, worker, tick + 1));
         }
     }

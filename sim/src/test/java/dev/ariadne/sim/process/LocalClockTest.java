@@ -8,7 +8,7 @@ import net.jqwik.api.constraints.LongRange;
 
 class LocalClockTest {
     @Property(seed = "8")
-    void the_world_time_of_a_local_time_is_the_first_at_which_the_clock_shows_it(
+    void a_local_time_maps_to_the_earliest_world_time_at_which_the_clock_shows_it(
             @ForAll @LongRange(min = -999_999, max = 1_000_000) long ppm,
             @ForAll @LongRange(min = 0, max = 1_000_000_000_000L) long change,
             @ForAll @LongRange(min = 1, max = 1_000_000_000_000L) long ahead) {
@@ -22,7 +22,7 @@ class LocalClockTest {
     }
 
     @Property(seed = "9")
-    void a_clock_never_goes_back(
+    void a_clock_never_runs_backwards(
             @ForAll @LongRange(min = -1_000_000, max = 1_000_000) long before,
             @ForAll @LongRange(min = -1_000_000, max = 1_000_000) long after,
             @ForAll @LongRange(min = 0, max = 1_000_000_000_000L) long change) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Processes that are late, and that hear of broken connections. */
+/** Tests slow processes and notifications of connection resets. */
 class SlownessTest {
     private final World world = new World(1);
     private final SimNetwork network = new SimNetwork(world);
@@ -66,7 +66,7 @@ class SlownessTest {
     }
 
     @Test
-    void a_process_that_is_fast_again_catches_up_at_once() {
+    void a_process_catches_up_immediately_when_its_slowdown_ends() {
         start(noting);
         supervisor.slowDown(0, 1, 1_000);
         send(1, 2, 3, 4);
@@ -77,7 +77,7 @@ class SlownessTest {
     }
 
     @Test
-    void a_slow_process_that_is_paused_goes_on_in_order() {
+    void a_paused_slow_process_resumes_its_events_in_order() {
         start(noting);
         supervisor.slowDown(0, 1, 1_000);
         send(1, 2, 3);
@@ -96,7 +96,7 @@ class SlownessTest {
     }
 
     @Test
-    void what_an_event_of_a_slow_process_brings_about_waits_too() {
+    void an_event_submitted_by_another_event_also_waits_on_a_slow_process() {
         start(noting);
         supervisor.slowDown(0, 1, 1_000);
         supervisor.execute(0, () -> note("first"));
@@ -118,7 +118,7 @@ class SlownessTest {
     }
 
     @Test
-    void slowness_outlives_an_incarnation_and_what_waited_does_not() {
+    void a_slowdown_survives_a_restart_but_queued_events_do_not() {
         start(noting);
         supervisor.slowDown(0, 1, 1_000);
         send(1, 2, 3);
@@ -132,7 +132,7 @@ class SlownessTest {
     }
 
     @Test
-    void actors_of_a_slow_process_take_longer_to_get_to_work() {
+    void actors_of_a_slow_process_take_longer_to_start_a_batch() {
         assertThat(handOff(100)).isEqualTo(100 * handOff(1));
     }
 
@@ -151,7 +151,7 @@ class SlownessTest {
     }
 
     @Test
-    void a_process_hears_of_a_reset_in_its_turn() {
+    void a_reset_notification_is_delivered_in_order_with_other_events() {
         start(noting);
         supervisor.pause(0);
         send(1);
@@ -164,7 +164,7 @@ class SlownessTest {
     }
 
     @Test
-    void senseless_slowness_is_refused() {
+    void invalid_slowdown_arguments_are_rejected() {
         start(noting);
         assertThatIllegalArgumentException().isThrownBy(() -> supervisor.slowDown(0, 0, 0));
         assertThatIllegalArgumentException().isThrownBy(() -> supervisor.slowDown(0, 1, -1));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SupervisorTest {
-    /** Every disk call takes 100 to 200, every sync 1000 to 2000. */
+    /** Every disk call takes 100 to 200 ns, and every sync takes 1000 to 2000 ns. */
     private static final DiskTiming TIMING = new DiskTiming(100, 100, 100, 0, 1000, 0, 0);
 
     private final World world = new World(1);
@@ -80,7 +80,7 @@ class SupervisorTest {
     // Booting.
 
     @Test
-    void a_boot_takes_as_long_as_its_disk_and_then_catches_up_with_its_timers() throws Exception {
+    void a_boot_lasts_as_long_as_its_disk_calls_and_defers_timers_and_messages() throws Exception {
         SimProcess process = start(host -> {
             host.after(0, () -> note("timer"));
             host.send(0, new byte[0], "to myself");
@@ -99,7 +99,7 @@ class SupervisorTest {
     }
 
     @Test
-    void messages_to_a_process_that_boots_are_lost() {
+    void messages_to_a_booting_process_are_lost() {
         start(host -> {
             host.disk().create("f").sync();
             return receiver();
@@ -110,7 +110,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_boot_that_throws_has_failed_and_leaves_the_process_down() {
+    void a_boot_that_throws_is_reported_and_leaves_the_process_down() {
         SimProcess process = start(host -> {
             host.disk().open("missing");
             return receiver();
@@ -122,7 +122,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_crash_in_the_middle_of_a_boot_undoes_the_rest_of_it() throws Exception {
+    void a_crash_during_a_boot_undoes_its_remaining_disk_calls() throws Exception {
         SimProcess process = start(host -> {
             host.disk().create("a");
             host.disk().create("b");
@@ -136,10 +136,10 @@ class SupervisorTest {
         assertThat(process.disk().fork().list()).isIn(List.of("a"), List.of("a", "b"));
     }
 
-    // Dying.
+    // Termination.
 
     @Test
-    void nothing_of_a_dead_incarnation_ever_happens() {
+    void a_dead_incarnation_runs_no_events_and_sends_no_messages() {
         List<Host> hosts = new ArrayList<>();
         start(host -> {
             hosts.add(host);
@@ -162,7 +162,7 @@ class SupervisorTest {
     }
 
     @Test
-    void what_an_incarnation_throws_ends_it_and_is_told() {
+    void an_uncaught_exception_ends_the_incarnation_and_is_reported() {
         SimProcess process = start(host -> {
             host.after(10, () -> {
                 throw new IllegalStateException("oops");
@@ -194,7 +194,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_halt_in_a_job_counts_from_the_end_of_the_job() {
+    void a_halt_in_a_job_takes_effect_when_the_job_ends() {
         SimProcess process = start(host -> {
             DiskFile file = host.disk().create("f");
             Consumer<String> jobs = host.<String, String>startActor(
@@ -217,7 +217,7 @@ class SupervisorTest {
     // Pausing and clocks.
 
     @Test
-    void a_paused_process_gets_what_it_missed_in_order() {
+    void a_resumed_process_receives_its_held_events_in_order() {
         start(host -> {
             host.after(1000, () -> note("timer 1"));
             host.after(3000, () -> note("timer 2"));
@@ -231,7 +231,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_fast_clock_is_early_a_slow_one_late_and_a_frozen_one_waits() {
+    void timers_follow_a_fast_slow_frozen_or_jumping_clock() {
         List<Host> hosts = new ArrayList<>();
         start(host -> {
             hosts.add(host);
@@ -259,7 +259,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_cancelled_timer_does_not_ring() {
+    void a_cancelled_timer_does_not_fire() {
         start(host -> {
             Timer timer = host.after(10, () -> note("no"));
             host.after(5, timer::cancel);
@@ -301,7 +301,7 @@ class SupervisorTest {
     }
 
     @Test
-    void an_actor_may_not_do_what_only_the_loop_may() {
+    void an_actor_that_sends_a_message_fails_its_process() {
         start(host -> {
             Consumer<Integer> jobs = host.<Integer, String>startActor(
                     "actor", (batch, answers) -> host.send(1, new byte[0], "m"), this::note);
@@ -313,12 +313,14 @@ class SupervisorTest {
     }
 
     @Test
-    void an_actor_that_shares_state_with_the_loop_shows_in_the_hash() {
+    void state_shared_between_an_actor_and_the_loop_makes_the_hash_depend_on_job_timing() {
         assertThat(sharing(0)).isNotEqualTo(sharing(1));
         assertThat(sharing(0)).isEqualTo(sharing(0));
     }
 
-    /** A loop that counts while its actor reads the count: the mistake that running jobs early or late is there to show. */
+    /**
+     * Returns the hash of a run in which the loop increments a counter that its actor reads. Running jobs early or late must expose this bug.
+     */
     private static String sharing(double jobsRunAt) {
         World world = new World(1);
         SimNetwork network = new SimNetwork(world);
@@ -346,7 +348,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_crash_in_the_middle_of_a_job_undoes_the_rest_of_it() throws IOException {
+    void a_crash_during_a_job_undoes_its_remaining_disk_calls() throws IOException {
         SimProcess process = start(host -> {
             DiskFile file = host.disk().create("f");
             Consumer<Integer> jobs = host.<Integer, Integer>startActor(
@@ -369,7 +371,7 @@ class SupervisorTest {
     }
 
     @Test
-    void a_process_that_is_not_known_or_not_down_cannot_be_started() {
+    void an_unknown_or_running_process_cannot_be_started() {
         start(host -> receiver());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> supervisor.start(0))

@@ -27,7 +27,7 @@ class OrderedMessagesTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
-    /** Host 1 sends numbers to host 2, which sends each back. */
+    /** Host 1 sends numbers to host 2, which echoes them. */
     private static final class Run implements SupervisorListener {
         final World world;
         final SimNetwork network;
@@ -87,7 +87,7 @@ class OrderedMessagesTest {
     }
 
     @Test
-    void messages_arrive_once_and_in_order_on_a_network_that_promises_neither() {
+    void messages_arrive_once_and_in_order_despite_loss_and_duplication() {
         Run run = new Run(1);
         run.network.quality(LinkQuality.GOOD.withLoss(0.1).withDuplicates(0.3, SECOND));
         run.world.runUntil(60 * SECOND);
@@ -101,7 +101,7 @@ class OrderedMessagesTest {
     }
 
     @Test
-    void a_cut_loses_nothing_unless_it_is_long() {
+    void a_short_cut_loses_no_messages_but_a_long_cut_breaks_the_connection() {
         Run run = new Run(1);
         run.world.runUntil(SECOND);
         run.network.cut(1, 2);
@@ -120,7 +120,7 @@ class OrderedMessagesTest {
     }
 
     @Test
-    void after_a_crash_or_a_reset_the_sender_is_told_and_goes_on() {
+    void the_sender_is_notified_and_reconnects_after_a_crash_or_a_reset() {
         Run run = new Run(1);
         run.world.runUntil(SECOND);
         run.supervisor.crash(2, Crash.PROCESS_KILL);
@@ -134,7 +134,7 @@ class OrderedMessagesTest {
     }
 
     @Test
-    void what_an_earlier_connection_still_brings_is_not_taken_after_a_later_one() {
+    void messages_from_an_older_connection_are_dropped_after_a_newer_one_opens() {
         StackRig rig = new StackRig();
         List<String> received = new ArrayList<>();
         rig.supervisor.add(
@@ -154,7 +154,7 @@ class OrderedMessagesTest {
         assertThat(received).containsExactly("5 first", "6 second", "7 third");
     }
 
-    /** Sends a message over a connection of its own, whose name is its first digit. */
+    /** Sends a message over a new connection, and uses the message's first digit as the connection's name. */
     private static void write(NetworkStack from, String message) {
         try {
             TcpConnection connection = from.connect(new HostPort(4, 1));
@@ -165,7 +165,7 @@ class OrderedMessagesTest {
     }
 
     @Test
-    void whatever_goes_wrong_messages_never_come_twice_or_out_of_order() {
+    void random_faults_never_duplicate_or_reorder_messages() {
         for (long seed = 0; seed < 60; seed++) {
             Run run = new Run(seed);
             Nemesis nemesis = new Nemesis(run.world, run.supervisor, run.network, LinkQuality.GOOD);

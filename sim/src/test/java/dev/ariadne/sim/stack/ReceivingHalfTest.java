@@ -26,7 +26,7 @@ class ReceivingHalfTest {
     }
 
     @Test
-    void pieces_are_put_in_order_however_they_overlap() {
+    void overlapping_segments_are_reassembled_in_order() {
         assertThat(take(103, "def")).isFalse();
         assertThat(take(105, "fgh")).isFalse();
         assertThat(take(103, "d")).isFalse();
@@ -36,7 +36,7 @@ class ReceivingHalfTest {
     }
 
     @Test
-    void what_lies_beyond_the_room_is_not_kept() {
+    void a_segment_beyond_the_receive_window_is_dropped() {
         assertThat(take(105, "fghijk")).isFalse();
         assertThat(take(100, "abcde")).isTrue();
         assertThat(read()).isEqualTo("abcde");
@@ -44,7 +44,7 @@ class ReceivingHalfTest {
     }
 
     @Test
-    void the_end_counts_once_everything_before_it_is_there() {
+    void a_fin_takes_effect_only_after_all_earlier_data_has_arrived() {
         input.take(packet(Packet.FIN, 103, "d"));
         assertThat(input.isOver()).isFalse();
         take(100, "abc");

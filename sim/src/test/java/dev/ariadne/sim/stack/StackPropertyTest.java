@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Two and three hosts that open connections to one another all the time, while everything goes wrong. */
+/** Runs two or three hosts that open connections to each other under random faults. */
 class StackPropertyTest {
     private static final long SECOND = 1_000_000_000;
 
-    /** What delays and loses packets, but ends no connection. */
+    /** The faults that delay or drop packets but do not end connections. */
     private static final FaultKind[] HARMLESS = {
         FaultKind.PARTITION,
         FaultKind.PARTITION_SHAPE,
@@ -40,7 +40,7 @@ class StackPropertyTest {
         FaultKind.CLOCK_JUMP
     };
 
-    /** Tries again every two seconds, and gives up only where nobody is any more. */
+    /** Retransmits at least every two seconds, with timeouts so long that a connection times out only if its peer is gone. */
     private static final StackSettings SETTINGS =
             StackSettings.USUAL.withPatience(2 * SECOND, 600 * SECOND, 600 * SECOND);
 
@@ -123,7 +123,7 @@ class StackPropertyTest {
     }
 
     @Test
-    void streams_arrive_whole_whatever_delays_and_loses_packets() {
+    void streams_arrive_complete_despite_packet_delay_and_loss() {
         for (int seed = 0; seed < 200; seed++) {
             Run run = new Run(seed, false).play();
             assertThat(run.streams.all)
@@ -134,7 +134,7 @@ class StackPropertyTest {
     }
 
     @Test
-    void of_a_stream_that_breaks_a_prefix_arrives_and_its_connection_ends() {
+    void a_broken_stream_delivers_a_prefix_and_its_connection_ends() {
         long whole = 0;
         long broken = 0;
         for (int seed = 0; seed < 200; seed++) {
@@ -150,7 +150,7 @@ class StackPropertyTest {
     }
 
     @Test
-    void runs_repeat_themselves() {
+    void the_same_seed_gives_the_same_hash() {
         for (int seed = 0; seed < 20; seed++) {
             String hash = new Run(seed, true).play().world.trace().hashText();
             assertThat(new Run(seed, true).play().world.trace().hashText()).isEqualTo(hash);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Hosts 1 to 3 with a stack each, and a network that takes a tenth of a millisecond. */
+/** A test fixture with hosts 1 to 3, each with a network stack, and a network latency of 0.1 ms. */
 final class StackRig implements SupervisorListener {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
@@ -54,7 +54,7 @@ final class StackRig implements SupervisorListener {
         world.runUntil(world.now() + nanos);
     }
 
-    /** Returns how long it took, in nanoseconds. */
+    /** Runs until the condition holds, and returns the elapsed time in nanoseconds. */
     long runUntil(BooleanSupplier condition, long atMostNanos) {
         long begun = world.now();
         if (world.runUntil(condition, begun + atMostNanos, Long.MAX_VALUE) != World.Stop.CONDITION) {
@@ -73,7 +73,7 @@ final class StackRig implements SupervisorListener {
         run(MILLI);
     }
 
-    /** Connects host 1 to port 80 of host 2, which must be listened on, and returns both ends. */
+    /** Connects host 1 to the given listener on port 80 of host 2, and returns the client and server ends. */
     TcpConnection[] connect(TcpListener listener) throws IOException {
         TcpConnection client = stack(1).connect(new HostPort(2, 80));
         run(MILLI);
@@ -92,7 +92,7 @@ final class StackRig implements SupervisorListener {
         return to.write(text.getBytes(StandardCharsets.UTF_8), 0, text.length());
     }
 
-    /** All that can be read now, and {@code |} for the end. */
+    /** Returns all available text, followed by {@code |} if the stream has ended. */
     static String read(TcpConnection from) throws IOException {
         StringBuilder text = new StringBuilder();
         byte[] some = new byte[1000];
@@ -103,7 +103,7 @@ final class StackRig implements SupervisorListener {
         return count < 0 ? text + "|" : text.toString();
     }
 
-    /** What hosts have sent since the story had so many lines: the labels, in order. */
+    /** Returns the labels of the packets sent since the given line of the trace, in order. */
     List<String> sentSince(int line) {
         return story.subList(line, story.size()).stream()
                 .filter(text -> text.contains("  send "))

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All streams of a run, as somebody sees them who sees both ends. */
+/** Tracks the state of every stream in a run at both of its ends. */
 final class Streams {
     final List<Stream> all = new ArrayList<>();
 
-    /** What one end of a connection writes. */
+    /** The data that one end of a connection writes. */
     static final class Stream {
         final int name;
         final Host host;
@@ -20,10 +20,10 @@ final class Streams {
         final int length;
         int written;
 
-        /** Whether all of it was written, and its end. */
+        /** Whether the writer has written all data and ended the stream. */
         boolean isEnded;
 
-        /** Whether all of it was read, and its end. */
+        /** Whether the reader has read all data and the end of the stream. */
         boolean isRead;
 
         boolean isBrokenOff;

@@ -8,8 +8,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a connection that writes a stream of its own and reads the other, both in pieces and at moments that are drawn. Every byte
- * tells its stream and its place, so that whoever reads it knows whether it is the right one.
+ * Drives one end of a connection: writes its own stream and reads the peer's, in chunks of random size at random times. Each byte is derived
+ * from its stream and position, so the reader can verify it.
  */
 final class Talk {
     private static final int NAME_BYTES = 4;
@@ -21,7 +21,7 @@ final class Talk {
     private final Streams.Stream own;
     private final boolean isRude;
 
-    /** The stream that is read; null until its name was. */
+    /** The peer's stream; null until its name has been read. */
     private Streams.@Nullable Stream other;
 
     private int name;
@@ -29,9 +29,7 @@ final class Talk {
     private boolean isInputOver;
     private boolean isPlanned;
 
-    /**
-     * @param rude whether it may break off in the middle
-     */
+    /** @param rude whether this end may abort the connection in mid-stream */
     Talk(Host host, Streams streams, Draws draws, TcpConnection connection, boolean rude) {
         this.host = host;
         this.streams = streams;
@@ -45,7 +43,7 @@ final class Talk {
         goOn();
     }
 
-    /** Goes on at once, soon, or after a rest. */
+    /** Schedules the next step after a random delay, which is usually short. */
     private void goOn() {
         if (!isPlanned) {
             isPlanned = true;
@@ -75,7 +73,7 @@ final class Talk {
         }
     }
 
-    /** Returns whether there is a reason to go on unasked. */
+    /** Writes a chunk. Returns whether it made progress, in which case the caller continues without waiting for a callback. */
     private boolean write() throws IOException {
         if (own.isEnded) {
             return false;

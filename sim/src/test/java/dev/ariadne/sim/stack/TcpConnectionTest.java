@@ -31,7 +31,7 @@ class TcpConnectionTest {
     // Connecting.
 
     @Test
-    void a_connection_takes_three_packets_and_an_idle_one_none() throws IOException {
+    void a_handshake_takes_three_packets_and_an_idle_connection_sends_nothing() throws IOException {
         int before = rig.story.size();
         TcpConnection[] ends = rig.connect();
         int port = ends[0].local().port();
@@ -45,7 +45,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_port_where_nobody_listens_refuses() throws IOException {
+    void connecting_to_a_port_without_a_listener_is_refused() throws IOException {
         TcpConnection client = rig.stack(1).connect(SERVER);
         assertThat(client.finishConnect()).isFalse();
         rig.run(MILLI);
@@ -56,7 +56,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_host_that_does_not_answer_lets_a_connect_time_out_after_two_minutes() throws IOException {
+    void connecting_to_an_unresponsive_host_times_out_after_two_minutes() throws IOException {
         rig.crash(2);
         TcpConnection client = rig.stack(1).connect(SERVER);
         assertThat(rig.runUntil(client::isFailed, 200 * SECOND)).isBetween(126 * SECOND, 128 * SECOND);
@@ -66,7 +66,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_lost_handshake_is_repeated() throws IOException {
+    void lost_handshake_packets_are_retransmitted() throws IOException {
         TcpListener listener = rig.stack(2).bind(80).listen(50);
         rig.network.cut(1, 2);
         TcpConnection client = rig.stack(1).connect(SERVER);
@@ -81,7 +81,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void who_finds_the_backlog_full_connects_once_somebody_was_accepted() throws IOException {
+    void a_client_that_finds_the_backlog_full_connects_after_an_accept() throws IOException {
         TcpListener listener = rig.stack(2).bind(80).listen(2);
         for (int i = 0; i < 2; i++) {
             rig.stack(1).connect(SERVER);
@@ -152,7 +152,7 @@ class TcpConnectionTest {
     // Data.
 
     @Test
-    void an_acknowledgement_rides_on_the_answer() throws IOException {
+    void an_acknowledgement_is_piggybacked_on_the_response() throws IOException {
         TcpConnection[] ends = rig.connect();
         int port = ends[0].local().port();
         int before = rig.story.size();
@@ -167,7 +167,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void small_writes_wait_for_one_another_unless_told_not_to() throws IOException {
+    void small_writes_are_coalesced_unless_no_delay_is_set() throws IOException {
         TcpConnection[] ends = rig.connect();
         int before = rig.story.size();
         for (int i = 0; i < 5; i++) {
@@ -185,7 +185,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_writer_gets_rid_of_nothing_more_until_the_reader_reads() throws IOException {
+    void full_buffers_stall_the_writer_until_the_reader_reads() throws IOException {
         TcpConnection[] ends = rig.connect();
         byte[] much = new byte[100_000];
         int written = 0;
@@ -208,7 +208,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_lost_word_of_new_room_is_asked_for() throws IOException {
+    void a_probe_recovers_from_a_lost_window_update() throws IOException {
         TcpConnection[] ends = rig.connect();
         byte[] much = new byte[128 << 10];
         ends[0].write(much, 0, much.length);
@@ -224,7 +224,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_cut_delays_and_loses_nothing() throws IOException {
+    void a_cut_delays_data_but_does_not_lose_it() throws IOException {
         TcpConnection[] ends = rig.connect();
         rig.network.cut(1, 2);
         write(ends[0], "late");
@@ -236,7 +236,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_connection_without_any_answer_times_out_after_a_quarter_of_an_hour() throws IOException {
+    void a_connection_with_unacknowledged_data_times_out_after_fifteen_minutes() throws IOException {
         TcpConnection[] ends = rig.connect();
         rig.network.cut(1, 2);
         write(ends[0], "lost");
@@ -247,7 +247,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void an_acknowledgement_waits_for_one_delay_however_much_comes_meanwhile() throws IOException {
+    void further_data_does_not_postpone_a_delayed_acknowledgement() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[0].noDelay(true);
         int before = rig.story.size();
@@ -265,7 +265,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_slow_network_is_given_the_time_it_takes() throws IOException {
+    void the_retransmission_timeout_adapts_to_a_slow_network() throws IOException {
         TcpConnection[] ends = rig.connect();
         rig.network.quality(LinkQuality.of(new Latency.Constant(3 * SECOND)));
         for (int i = 0; i < 20; i++) {
@@ -299,10 +299,10 @@ class TcpConnectionTest {
         assertThat(received).isEqualTo(all);
     }
 
-    // The end.
+    // Closing.
 
     @Test
-    void one_side_may_end_while_the_other_goes_on() throws IOException {
+    void a_half_closed_connection_still_carries_data_in_the_other_direction() throws IOException {
         TcpConnection[] ends = rig.connect();
         write(ends[0], "question");
         ends[0].shutdownOutput();
@@ -331,7 +331,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void who_never_hears_that_its_end_arrived_has_closed_all_the_same() throws IOException {
+    void a_close_succeeds_even_if_the_last_acknowledgement_is_lost() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[0].close();
         rig.run(SECOND);
@@ -347,7 +347,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_close_with_something_unread_resets() throws IOException {
+    void closing_with_unread_data_resets_the_connection() throws IOException {
         TcpConnection[] ends = rig.connect();
         write(ends[0], "unread");
         rig.run(MILLI);
@@ -358,7 +358,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void an_abort_resets_even_what_was_written() throws IOException {
+    void an_abort_fails_the_reads_and_writes_of_the_peer() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[0].abort();
         rig.run(MILLI);
@@ -367,7 +367,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void who_writes_to_a_peer_that_has_closed_meets_a_broken_pipe() throws IOException {
+    void writing_to_a_closed_peer_fails_with_a_broken_pipe() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[1].close();
         rig.run(MILLI);
@@ -378,7 +378,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void input_that_was_shut_down_takes_whatever_comes() throws IOException {
+    void shutting_down_input_discards_all_later_data() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[1].shutdownInput();
         byte[] much = new byte[64 << 10];
@@ -394,7 +394,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_peer_that_never_closes_is_left_after_a_minute() throws IOException {
+    void a_closed_connection_is_dropped_after_a_minute_if_the_peer_never_closes() throws IOException {
         TcpConnection client = rig.connect()[0];
         int port = client.local().port();
         client.close();
@@ -407,7 +407,7 @@ class TcpConnectionTest {
     // Broken connections.
 
     @Test
-    void a_host_that_has_crashed_is_found_out_when_it_is_back_and_written_to() throws IOException {
+    void writing_to_a_restarted_host_resets_the_connection() throws IOException {
         TcpConnection[] ends = rig.connect();
         rig.restart(2);
         rig.run(60 * SECOND);
@@ -433,7 +433,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void nothing_of_an_earlier_connection_disturbs_a_later_one_between_the_same_ports() throws IOException {
+    void packets_of_an_earlier_connection_do_not_affect_a_later_one_on_the_same_ports() throws IOException {
         TcpListener listener = rig.stack(2).bind(80).listen(50);
         LinkQuality good = rig.network.quality(1, 2);
         for (int i = 0; i < 20; i++) {
@@ -460,7 +460,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_reset_of_the_network_ends_the_connections_between_two_hosts_at_both_ends() throws IOException {
+    void a_network_reset_fails_both_ends_of_the_connections_between_two_hosts() throws IOException {
         TcpListener listener = rig.stack(2).bind(80).listen(50);
         TcpConnection[] ends = rig.connect(listener);
         TcpConnection third = rig.stack(3).connect(SERVER);
@@ -489,7 +489,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_silent_peer_is_asked_whether_it_lives_if_that_was_wanted() throws IOException {
+    void keep_alive_probes_detect_a_crashed_peer() throws IOException {
         TcpConnection[] ends = rig.connect();
         ends[0].keepAlive(10 * SECOND, SECOND, 3);
         rig.run(100 * SECOND);
@@ -500,7 +500,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void a_listener_that_closes_resets_whom_it_has_not_accepted() throws IOException {
+    void closing_a_listener_resets_its_unaccepted_connections() throws IOException {
         TcpListener listener = rig.stack(2).bind(80).listen(50);
         TcpConnection client = rig.stack(1).connect(SERVER);
         rig.run(MILLI);
@@ -512,7 +512,7 @@ class TcpConnectionTest {
     // Loopback.
 
     @Test
-    void a_host_reaches_itself_whatever_the_network_does() throws IOException {
+    void loopback_connections_bypass_network_faults() throws IOException {
         rig.network.quality(LinkQuality.of(new Latency.Constant(SECOND)).withLoss(1));
         TcpListener listener = rig.stack(1).bind(80).listen(50);
         TcpConnection client = rig.stack(1).connect(new HostPort(1, 80));

@@ -20,7 +20,7 @@ class UdpSocketTest {
         from.send(to, text.getBytes(UTF_8));
     }
 
-    /** The datagrams that wait, as text. */
+    /** Receives all queued datagrams and returns them as text. */
     private static String received(UdpSocket by) throws IOException {
         StringBuilder all = new StringBuilder();
         for (Datagram next = by.receive(); next != null; next = by.receive()) {
@@ -30,7 +30,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void a_datagram_reaches_the_port_it_is_for_and_names_its_sender() throws IOException {
+    void a_datagram_reaches_its_destination_port_and_identifies_its_sender() throws IOException {
         UdpSocket one = rig.stack(1).bindUdp(0);
         UdpSocket other = rig.stack(2).bindUdp(53);
         rig.stack(2).bindUdp(54);
@@ -46,7 +46,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void datagrams_are_lost_repeated_and_dropped_if_damaged() throws IOException {
+    void datagrams_can_be_lost_or_duplicated_and_corrupt_ones_are_dropped() throws IOException {
         UdpSocket one = rig.stack(1).bindUdp(0);
         UdpSocket other = rig.stack(2).bindUdp(53);
         LinkQuality good = LinkQuality.of(new Latency.Constant(100_000));
@@ -63,7 +63,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void a_connected_socket_hears_that_nobody_has_the_port_and_hears_nobody_else() throws IOException {
+    void a_connected_socket_reports_an_unreachable_port_and_ignores_other_senders() throws IOException {
         UdpSocket one = rig.stack(1).bindUdp(1000);
         send(one, new HostPort(2, 53), "anybody?");
         rig.run(MILLI);
@@ -80,7 +80,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void a_socket_keeps_as_much_as_its_buffer_holds() throws IOException {
+    void a_full_receive_buffer_drops_datagrams_and_an_oversized_datagram_is_rejected() throws IOException {
         UdpSocket one = rig.stack(1).bindUdp(0);
         UdpSocket other = rig.stack(2).bindUdp(53);
         for (int i = 0; i < 10; i++) {
@@ -98,7 +98,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void a_port_has_one_socket_at_a_time_and_none_in_common_with_tcp() throws IOException {
+    void a_udp_port_has_one_socket_at_a_time_and_is_independent_of_the_tcp_port() throws IOException {
         UdpSocket one = rig.stack(1).bindUdp(53);
         rig.stack(1).bind(53);
         assertThatThrownBy(() -> rig.stack(1).bindUdp(53)).isInstanceOf(BindException.class);

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 
 class DrawsTest {
     @Test
-    void draws_are_the_same_on_every_machine() {
+    void random_numbers_are_the_same_on_every_platform() {
         Draws draws = new World(42).draws("label", 1, 2);
         assertThat(List.of(draws.nextLong(), draws.nextLong()))
                 .containsExactly(580148453573179768L, 943078074891818502L);
     }
 
     @Test
-    void every_part_of_the_key_matters() {
+    void every_part_of_the_key_changes_the_stream() {
         List<Long> first = new ArrayList<>();
         for (long seed = -2; seed < 3; seed++) {
             for (String label : List.of("", "a", "b", "ab", "ba")) {
@@ -37,7 +37,7 @@ class DrawsTest {
     }
 
     @Test
-    void streams_of_one_key_are_alike_and_do_not_disturb_each_other() {
+    void streams_with_the_same_key_are_equal_and_do_not_affect_each_other() {
         World world = new World(7);
         Draws one = world.draws("x", 1);
         long first = one.nextLong();
@@ -49,7 +49,7 @@ class DrawsTest {
     }
 
     @Property(seed = "6")
-    void bounded_draws_keep_their_bounds_and_take_one_value(
+    void bounded_random_numbers_stay_in_range_and_consume_one_value(
             @ForAll long seed, @ForAll @IntRange(min = 1) int bound, @ForAll @LongRange(min = 1) long longBound) {
         Draws draws = Draws.of(seed, "bounds");
         assertThat(draws.nextInt(bound)).isBetween(0, bound - 1);
@@ -66,7 +66,7 @@ class DrawsTest {
     }
 
     @Test
-    void draws_are_spread_evenly() {
+    void random_numbers_are_uniformly_distributed() {
         Draws draws = Draws.of(1, "even");
         int[] ints = new int[10];
         int[] longs = new int[10];
@@ -84,7 +84,7 @@ class DrawsTest {
     }
 
     @Test
-    void neighbouring_keys_are_as_good_as_distant_ones() {
+    void adjacent_keys_give_uncorrelated_values() {
         int ones = 0;
         for (int entity = 0; entity < 10_000; entity++) {
             ones += Long.bitCount(Draws.of(0, "k", entity).nextLong()
@@ -94,7 +94,7 @@ class DrawsTest {
     }
 
     @Test
-    void a_bound_that_is_not_positive_is_refused() {
+    void a_bound_that_is_not_positive_is_rejected() {
         Draws draws = Draws.of(1, "x");
         assertThatIllegalArgumentException().isThrownBy(() -> draws.nextInt(0));
         assertThatIllegalArgumentException().isThrownBy(() -> draws.nextLong(-1));

@@ -19,7 +19,7 @@ class TraceTest {
     }
 
     @Test
-    void every_way_to_keep_a_trace_gives_the_same_hash() {
+    void every_trace_mode_gives_the_same_hash() {
         long hash = fill(new Trace(), 100).hash();
         assertThat(fill(new Trace(line -> {}), 100).hash()).isEqualTo(hash);
         assertThat(fill(Trace.withCheckpoints(7), 100).hash()).isEqualTo(hash);
@@ -28,7 +28,7 @@ class TraceTest {
     }
 
     @Test
-    void a_checkpoint_is_the_hash_that_a_shorter_trace_has() {
+    void a_checkpoint_equals_the_hash_of_the_trace_up_to_that_record() {
         long[] checkpoints = fill(Trace.withCheckpoints(10), 205).checkpoints();
         assertThat(checkpoints).hasSize(20);
         for (int i = 0; i < checkpoints.length; i++) {
@@ -37,7 +37,7 @@ class TraceTest {
     }
 
     @Test
-    void an_excerpt_tells_each_of_its_records_and_no_other() {
+    void an_excerpt_prints_exactly_the_records_in_its_range() {
         List<Long> told = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         Trace[] trace = new Trace[1];
@@ -55,7 +55,7 @@ class TraceTest {
     }
 
     @Test
-    void marks_are_not_told_to_people() {
+    void marks_are_omitted_from_the_readable_trace() {
         List<String> lines = new ArrayList<>();
         fill(new Trace(lines::add), 3);
         assertThat(lines)

@@ -33,7 +33,7 @@ class WorldTest {
     }
 
     @Test
-    void lanes_come_after_the_rest_whoever_was_first() {
+    void simultaneous_events_run_in_lane_order_after_events_without_a_lane() {
         world.schedule(5, 2, () -> happened.add("lane 2"));
         world.schedule(5, 1, () -> happened.add("lane 1"));
         world.schedule(5, 1, () -> happened.add("lane 1 again"));
@@ -86,7 +86,7 @@ class WorldTest {
     }
 
     @Test
-    void a_cancelled_event_is_none() {
+    void a_cancelled_event_does_not_run_or_trigger_checks() {
         Timer timer = world.scheduleTimer(5, () -> happened.add("no"));
         world.scheduleTimer(6, () -> happened.add("yes"));
         world.afterEveryEvent(() -> happened.add("check@" + world.now()));
@@ -97,13 +97,13 @@ class WorldTest {
     }
 
     @Test
-    void the_past_cannot_be_changed() {
+    void scheduling_an_event_in_the_past_is_rejected() {
         world.runUntil(10);
         assertThatIllegalArgumentException().isThrownBy(() -> at(9, "late"));
     }
 
     @Test
-    void what_a_check_throws_ends_the_run() {
+    void an_exception_from_a_check_ends_the_run() {
         at(1, "a");
         at(2, "b");
         world.afterEveryEvent(() -> {
