@@ -67,7 +67,12 @@ class FaultsTest {
         sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.awaitReady();
         long start = sim.world().now();
-        sim.client("sleeper", () -> Thread.sleep(60_000));
+        sim.client("slow", () -> {
+            for (int second = 0; second < 40; second++) {
+                ping("echo", 1, 5_000);
+                Thread.sleep(1_000);
+            }
+        });
         sim.run(Faults.of(PAUSE).during(ofSeconds(20)).every(ofSeconds(1)).lasting(ofMillis(300)));
         List<TimedFault> faults = sim.plan().faults();
         assertThat(faults).hasSizeBetween(10, 40).allMatch(timed -> ((Fault.Pause) timed.fault()).nanos() <= 300e6);
