@@ -121,6 +121,14 @@ class JunitResultsTest {
                 .contains("FAILED", "None of the requested faults happened in 3 seeds", "SYNC_FAILURE");
     }
 
+    @Test
+    void test_whose_operations_all_fail_does_not_pass() {
+        assertThat(run("has_no_completed_operation"))
+                .singleElement()
+                .asString()
+                .contains("FAILED", "Every client operation failed in 2 seeds");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"sends_the_real_time", "writes_the_real_time", "sleeps_for_a_real_random_time"})
     void nondeterministic_machine_shows_the_source_line_of_the_first_difference(String test) {
@@ -238,6 +246,12 @@ class JunitResultsTest {
         @SimTest(seeds = 3)
         void has_faults(Sim sim) {
             connectUnder(sim, Faults.of(FaultKind.CRASH, FaultKind.SYNC_FAILURE));
+        }
+
+        @SimTest(seeds = 2)
+        void has_no_completed_operation(Sim sim) {
+            sim.client("client", client -> client.attempt(() -> Files.readString(Path.of("missing"))));
+            sim.run();
         }
 
         @SimTest(seeds = 3)

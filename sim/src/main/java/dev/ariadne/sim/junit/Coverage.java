@@ -35,6 +35,11 @@ final class Coverage {
         return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
     }
 
+    /** Returns whether clients attempted operations, and all of them failed. */
+    boolean lacksCompletedOperations() {
+        return operations.containsKey("failed operations") && !operations.containsKey("completed operations");
+    }
+
     /** Returns the requested kinds of faults that had no effect in any seed. */
     private List<String> missingFaults() {
         return faults.entrySet().stream()

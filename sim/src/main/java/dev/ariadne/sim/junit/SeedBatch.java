@@ -146,6 +146,9 @@ final class SeedBatch {
         if (done.results().coverage().lacksFaults()) {
             return "None of the requested faults happened" + inSeeds
                     + ". Keep the clients busy for longer, run more seeds, or request other faults.";
+        } else if (done.results().coverage().lacksCompletedOperations()) {
+            return "Every client operation failed" + inSeeds + ". Replay a seed with -Dsim.seed=" + seeds.get(0)
+                    + ", and read the exceptions in the client's log.";
         } else if (done.report().isVacuous()) {
             return "The test exercised nothing" + inSeeds + ": it "
                     + (done.report().events() == 0 ? "never let simulated time pass." : "reached none of its checks.");
