@@ -33,7 +33,7 @@ class LinearizabilityTest {
                 .isInstanceOf(AssertionError.class);
     }
 
-    private static <T> T timeOut() throws IOException {
+    private static Object timeOut() throws IOException {
         throw new IOException("timeout");
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class RecorderExamplesTest {
     }
 
     @Test
+    @Tag("live")
     void other_examples_run_and_all_their_operations_succeed(@TempDir Path directory) throws Exception {
         List<String> examples = examples("new Recorder()").stream()
                 .filter(text -> !text.contains("@SimTest"))
