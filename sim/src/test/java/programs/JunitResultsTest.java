@@ -39,6 +39,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Checks the results that JUnit shows for simulated tests that fail, are skipped or are rejected. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 class JunitResultsTest {
     @Test
     void failed_assumption_skips_the_test() {

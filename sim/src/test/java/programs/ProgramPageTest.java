@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Checks the page and the logs of a run with ordinary programs. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 class ProgramPageTest {
     private static final Chronicle CHRONICLE = new Chronicle();
 

@@ -139,7 +139,7 @@ final class Nondeterminism {
 
     private List<Activity> activities() {
         Chronicle chronicle = new Chronicle();
-        repeat.apply(new Trace(chronicle));
+        var unused = repeat.apply(new Trace(chronicle));
         return chronicle.activities();
     }
 

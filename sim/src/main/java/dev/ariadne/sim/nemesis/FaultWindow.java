@@ -158,7 +158,7 @@ public final class FaultWindow {
             String kind = rotation.get(generated++ % rotation.size());
             List<TimedFault> lines = generator.generate(kind, at, draws);
             TimedFault counted = FaultCounts.principal(kind, lines);
-            lines.forEach(timed -> inject(timed == counted ? kind : null, timed));
+            lines.forEach(timed -> inject(timed.equals(counted) ? kind : null, timed));
         }
     }
 

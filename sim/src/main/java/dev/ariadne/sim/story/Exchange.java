@@ -5,6 +5,7 @@ import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,7 @@ final class Exchange {
             }
         }
 
-        private void atClient(Activity activity, TreeMap<Long, Exchange> connection) {
+        private void atClient(Activity activity, NavigableMap<Long, Exchange> connection) {
             Exchange current = connection.lastEntry().getValue();
             if (activity.kind() == Kind.REQUEST) {
                 if (current.isAnswered || current.end != null) {

@@ -105,7 +105,7 @@ final class UnansweredRequests {
             return null;
         }
         return run.after(delivery)
-                .takeWhile(next -> next != response && next.time() - delivery.time() <= HANDLING_NANOS)
+                .takeWhile(next -> !next.equals(response) && next.time() - delivery.time() <= HANDLING_NANOS)
                 .filter(next -> next.machine() == delivery.machine() && next.kind() == Kind.WRITE)
                 .findFirst()
                 .orElse(null);
