@@ -163,7 +163,7 @@ public final class ZooKeeperRun {
         Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
         ledger = seen;
         playing.diskModel(settings.diskModel());
-        settings.known().forEach(playing::passOver);
+        settings.known().forEach(playing::ignoreViolation);
         Ensemble ensemble =
                 new Ensemble(playing, settings, programs, (server, why) -> mayBeRenewed(playing, server, why));
         for (int client = 0; client < calls.size(); client++) {
