@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The attributes of whatever is at a path, to read and to change. */
+/** Reads and changes the attributes of the file at a path. */
 record AttributeView(SimFiles files, String path, boolean follows, String name) implements PosixFileAttributeView {
     @Override
     public SimAttributes readAttributes() throws IOException {

@@ -2,9 +2,9 @@ package dev.ariadne.sim.file;
 
 import java.io.IOException;
 
-/** How a thread of a program gets to the disk of its machine. */
+/** Gives a program's threads access to the disk of their machine. */
 @FunctionalInterface
 public interface DiskAccess {
-    /** Runs the call at once, and returns when the disk is done with it. Throws, whatever the call, when the machine is dead. */
+    /** Runs the call immediately, and returns when the disk has completed it. Always throws if the machine is down. */
     <T> T call(IoCall<T> call) throws IOException;
 }

@@ -7,11 +7,11 @@ import java.nio.channels.OverlappingFileLockException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The locks that a machine holds on its files. Nobody else can have any, so none is ever waited for. */
+/** The file locks of a machine. No other process can hold a lock, so locking never blocks. */
 final class FileLocks {
     private final List<Lock> held = new ArrayList<>();
 
-    /** @throws OverlappingFileLockException if the same program has locked some of it */
+    /** @throws OverlappingFileLockException if the program has already locked part of the range */
     FileLock lock(SimFileChannel channel, long position, long size, boolean shared) {
         Lock lock = new Lock(channel, position, size, shared);
         for (Lock other : held) {

@@ -2,7 +2,7 @@ package dev.ariadne.sim.file;
 
 import java.io.IOException;
 
-/** Something to do with a disk. */
+/** A disk operation that returns a result. */
 @FunctionalInterface
 public interface IoCall<T> {
     T run() throws IOException;

@@ -16,9 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code java.io} asks of the operating system: the constructors of its streams, and the methods of {@code java.io.FileSystem}, on
- * which {@code File} is built. What does not work is false, zero or null, as there. Paths {@linkplain SimFiles#isOutside outside} are
- * not for this class but for the real one, unless something is to be changed.
+ * Implements the native calls of {@code java.io}: the constructors of its streams, and the methods of {@code
+ * java.io.FileSystem}, on which {@code File} is built. As in the JDK, those methods report failure as false, zero or
+ * null. For {@linkplain SimFiles#isOutside real paths}, callers must use the real file system instead, unless the call
+ * would modify the path.
  */
 public final class IoFiles {
     /** Bits of {@link #getBooleanAttributes}. */
@@ -39,18 +40,18 @@ public final class IoFiles {
 
     // Streams.
 
-    /** What {@code new FileInputStream} opens. */
+    /** Opens a file for {@code new FileInputStream}. */
     public OpenFile input(String path) throws FileNotFoundException {
         return open(path, OpenMode.READ);
     }
 
-    /** What {@code new FileOutputStream} opens. */
+    /** Opens a file for {@code new FileOutputStream}. */
     public OpenFile output(String path, boolean appends) throws FileNotFoundException {
         List<Opening> opening = appends ? List.of(Opening.CREATE) : List.of(Opening.CREATE, Opening.TRUNCATE);
         return open(path, new OpenMode(false, true, appends, Sync.NONE, false, opening));
     }
 
-    /** What {@code new RandomAccessFile} opens, with one of its modes. */
+    /** Opens a file for {@code new RandomAccessFile}, in one of that class's modes. */
     public OpenFile random(String path, String mode) throws FileNotFoundException {
         return switch (mode) {
             case "r" -> open(path, OpenMode.READ);
@@ -177,7 +178,7 @@ public final class IoFiles {
         return setPermissions(path, 0222, false);
     }
 
-    /** Gives or takes permissions, as bits of four for reading, two for writing and one for executing. */
+    /** Grants or revokes permissions. The access bits are 4 to read, 2 to write and 1 to execute. */
     public boolean setPermission(String path, int access, boolean enable, boolean ownerOnly) {
         return setPermissions(path, ownerOnly ? access << 6 : access << 6 | access << 3 | access, enable);
     }
@@ -209,7 +210,7 @@ public final class IoFiles {
         }
     }
 
-    /** The whole space (0), or what is free (1) or may be used (2). */
+    /** Returns the total (0), free (1) or usable (2) space. */
     public long getSpace(String path, int which) {
         try {
             return attributes(path) == null ? 0 : which == 0 ? FileTree.BYTES : files.call(files.tree()::room);
@@ -218,7 +219,7 @@ public final class IoFiles {
         }
     }
 
-    /** The path without links, as far as there is something. */
+    /** Resolves the links in the part of the path that exists. */
     public String canonicalize(String path) throws IOException {
         if (files.external(path) != null) {
             return files.externalPath(path);

@@ -8,12 +8,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Permissions as bits and as Java has them. */
+/** Converts between permission bits and Java's permission sets. */
 final class Modes {
     static final int FILE = 0666;
     static final int DIRECTORY = 0777;
 
-    /** What new files are denied unless asked for. */
+    /** The umask: the permissions that new files lack by default. */
     private static final int MASK = 0022;
 
     /** In the order of their bits, the highest first. */
@@ -21,7 +21,7 @@ final class Modes {
 
     private Modes() {}
 
-    /** The permissions of something new. */
+    /** Returns the permissions for a new file or directory. */
     static int of(int usual, FileAttribute<?>... attributes) {
         int mode = usual;
         for (FileAttribute<?> attribute : attributes) {
@@ -56,7 +56,7 @@ final class Modes {
         return 0400 >> ALL.indexOf(permission);
     }
 
-    /** Whether the superuser may execute a file, or look into a directory. */
+    /** Returns whether the superuser may execute a file or search a directory. */
     static boolean isExecutable(Attributes attributes) {
         return attributes.kind() == Kind.DIRECTORY || (attributes.stamps().permissions() & 0111) != 0;
     }

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies and moves, in the steps in which the JDK makes them: what is replaced is deleted first, and so a crash can find neither of the
- * two at its place. An atomic move is one step.
+ * Copies and moves files in the same steps as the JDK. A replaced target is deleted first, so after a crash the target
+ * path may have neither the old nor the new file. An atomic move is one step.
  */
 final class Moves {
     private static final int COPIED_AT_ONCE = 1 << 20;
@@ -69,7 +69,7 @@ final class Moves {
         }
     }
 
-    /** Deletes what is to be replaced. Returns whether there is anything to do after that. */
+    /** Deletes a target that is to be replaced. Returns whether the copy or move is still necessary. */
     private boolean makesRoom(Attributes source, String target, List<CopyOption> options) throws IOException {
         Attributes there = find(target);
         if (there != null && there.id() == source.id()) {

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file with a position, as behind a {@code FileInputStream}, a {@code FileOutputStream} or a {@code RandomAccessFile}, and the
- * channel of each. Whoever closes one of the two closes both.
+ * An open file with a position. It backs a {@code FileInputStream}, {@code FileOutputStream} or {@code
+ * RandomAccessFile}, and its channel. Closing either the stream or the channel closes both.
  */
 public final class OpenFile {
     final SimFiles files;
@@ -40,7 +40,7 @@ public final class OpenFile {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
-    /** Writes all of the bytes, in several calls of the disk if one does not take them. */
+    /** Writes all bytes, with further disk calls after a short write. */
     public void write(byte[] from, int offset, int length) throws IOException {
         checkRange(from, offset, length);
         checkAllowed(mode.writable() || length == 0, "Bad file descriptor");
@@ -69,7 +69,7 @@ public final class OpenFile {
         file.position(newPosition);
     }
 
-    /** Moves the position, beyond the end if need be, but not before the beginning. Returns by how much. */
+    /** Moves the position, possibly beyond the end of the file but not before its start. Returns the distance moved. */
     public long skip(long count) throws IOException {
         checkOpen();
         if (file.position() + count < 0) {
@@ -79,7 +79,7 @@ public final class OpenFile {
         return count;
     }
 
-    /** How many bytes there are from the position on. */
+    /** Returns the number of bytes after the position. */
     public int available() throws IOException {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, length() - file.position()));
     }
@@ -96,12 +96,12 @@ public final class OpenFile {
         });
     }
 
-    /** What {@code FileDescriptor.sync} does. */
+    /** Implements {@code FileDescriptor.sync}. */
     public void sync() throws IOException {
         run(() -> file.sync(OpenMode.Sync.ALL));
     }
 
-    /** The channel of the file, the same one each time. */
+    /** Returns the file's channel, which is always the same object. */
     public FileChannel channel() {
         return simulatedChannel();
     }
@@ -152,7 +152,7 @@ public final class OpenFile {
         }
     }
 
-    // Inside a call of the disk.
+    // Methods that run inside a disk call.
 
     int readNext(ByteBuffer into) throws IOException {
         int count = file.read(into);

@@ -11,11 +11,11 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * How a file is opened.
+ * The mode in which a file is opened.
  *
  * @param appends whether every write goes to the end
  * @param sync the sync that follows every write
- * @param deletes whether the name goes as soon as the file is open
+ * @param deletes whether the file is unlinked as soon as it is open
  */
 record OpenMode(
         boolean readable, boolean writable, boolean appends, Sync sync, boolean deletes, List<Opening> opening) {
@@ -29,7 +29,7 @@ record OpenMode(
     static final OpenMode READ = new OpenMode(true, false, false, Sync.NONE, false, List.of());
     static final OpenMode NEW = new OpenMode(false, true, false, Sync.NONE, false, List.of(Opening.NEW));
 
-    /** As the JDK takes the options of a channel. */
+    /** Interprets the options of a channel as the JDK does. */
     static OpenMode of(Set<? extends OpenOption> options) {
         for (OpenOption option : options) {
             if (!(Objects.requireNonNull(option) instanceof StandardOpenOption)

@@ -101,7 +101,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     // By name.
 
-    /** The attributes that a text such as {@code posix:size,permissions} asks for. */
+    /** Returns the attributes that a string such as {@code posix:size,permissions} selects. */
     Map<String, Object> named(String asked) {
         int colon = asked.indexOf(':');
         String view = colon < 0 ? "basic" : asked.substring(0, colon);

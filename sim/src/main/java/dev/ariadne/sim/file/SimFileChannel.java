@@ -16,9 +16,9 @@ import java.nio.channels.WritableByteChannel;
 import java.util.List;
 import java.util.Objects;
 
-/** The channel of an {@link OpenFile}, with the manners of the JDK's own: who is interrupted in one of its calls finds it closed. */
+/** The channel of an {@link OpenFile}. As in the JDK, interrupting a thread during a call closes the channel. */
 final class SimFileChannel extends FileChannel {
-    /** How much is moved at a time between this and another channel. */
+    /** The maximum number of bytes in one step of a transfer to or from another channel. */
     private static final int TRANSFER_MAX = 1 << 20;
 
     final OpenFile open;
@@ -113,7 +113,7 @@ final class SimFileChannel extends FileChannel {
         checkBuffer(from, position, false);
         return call(() -> {
             if (open.mode.appends()) {
-                return open.writeNext(from); // what Linux makes of it
+                return open.writeNext(from); // Linux appends in this case
             }
             int count = open.file.write(position, from);
             open.file.sync(open.mode.sync());
@@ -157,7 +157,7 @@ final class SimFileChannel extends FileChannel {
             file.checkWritable();
         }
         long done = 0;
-        long there = Math.min(count, size() - position); // before this is written to its own end
+        long there = Math.min(count, size() - position); // measured first, since the target may append to this same file
         while (done < there) {
             ByteBuffer some = ByteBuffer.allocate((int) Math.min(there - done, TRANSFER_MAX));
             if (read(some, position + done) <= 0) {
@@ -313,9 +313,9 @@ final class SimFileChannel extends FileChannel {
         }
     }
 
-    // Life.
+    // Interruption and closing.
 
-    /** Runs a call of the disk as one that an interrupt ends, together with the channel. */
+    /** Runs a disk call. An interrupt aborts the call and closes the channel. */
     private <T> T call(IoCall<T> call) throws IOException {
         checkOpen();
         if (!isInterruptible) {
@@ -325,7 +325,7 @@ final class SimFileChannel extends FileChannel {
         try {
             begin();
             if (!isOpen()) {
-                throw new ClosedChannelException(); // end says why
+                throw new ClosedChannelException(); // end() throws the specific exception
             }
             T result = open.file.call(call);
             completed = true;

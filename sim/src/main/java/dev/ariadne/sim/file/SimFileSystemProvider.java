@@ -50,8 +50,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider of the default file system as the programs of one machine see it. It takes that file system's paths by their text. What
- * is {@linkplain SimFiles#isOutside outside} is read through the real provider, and cannot be changed.
+ * The default file system's provider for the programs of one machine. It interprets that file system's paths by their
+ * text. {@linkplain SimFiles#isOutside Real paths} are read through the real provider, and cannot be modified.
  */
 public final class SimFileSystemProvider extends FileSystemProvider {
     private static final String USER = "user:";
@@ -61,7 +61,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
     private final Moves moves;
     private @Nullable ExecutorService defaultExecutor;
 
-    /** @param real of the default file system */
+    /** @param real the real provider of the default file system */
     public SimFileSystemProvider(SimFiles files, FileSystemProvider real) {
         this.files = files;
         this.real = real;
@@ -90,7 +90,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         return real.getPath(uri);
     }
 
-    // Files. The streams would otherwise go through the provider of their path, which depends on who asks.
+    // Files. By default, a stream would use the provider of its path, which depends on the calling thread.
 
     @Override
     public InputStream newInputStream(Path path, OpenOption... options) throws IOException {
@@ -235,7 +235,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         return new NameStream(this, path, files.tree().follow(text(path)), entries, filter);
     }
 
-    // Whatever has a name.
+    // Files and directories.
 
     @Override
     public void delete(Path path) throws IOException {
@@ -271,7 +271,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         }
         try (InputStream from = newInputStream(source);
                 OutputStream to = newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
-            ByteStreams.copy(from, to); // and not to the size that the JDK asks for, which is 0 for what lies in /proc
+            ByteStreams.copy(from, to); // copy to the end of the stream, because files in /proc report a size of 0
         }
     }
 

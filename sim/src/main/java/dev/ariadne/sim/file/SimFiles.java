@@ -37,9 +37,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The files of one incarnation of a machine: its working directory, what it has open, locked and mapped, and the way to its disk. */
+/**
+ * The file state of one incarnation of a machine: its working directory, its open files, locks and mappings, and its
+ * disk access.
+ */
 public final class SimFiles {
-    /** Where temporary files go. */
+    /** The directory for temporary files. */
     public static final String TEMPORARY = "/tmp";
 
     private static final int NAME_MAX = 255;
@@ -72,12 +75,12 @@ public final class SimFiles {
     final Mappings mappings = new Mappings(this);
 
     /**
-     * The files on a disk that was {@linkplain #prepare prepared}.
+     * Creates the files for a disk that has been {@linkplain #prepare prepared}.
      *
-     * @param workingDirectory from where relative paths go, absolute itself
-     * @param names draw the names of temporary files
-     * @param readableOutside which absolute paths are real and may be read, such as those of the JDK and of the class path; they hide what
-     *     the disk has there
+     * @param workingDirectory the absolute path against which relative paths are resolved
+     * @param names generates the names of temporary files
+     * @param readableOutside selects the absolute paths that are real and readable, such as those of the JDK and the
+     *     class path; they hide the disk's files at the same paths
      */
     public SimFiles(
             SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside) {
@@ -113,7 +116,10 @@ public final class SimFiles {
         activities.recordTo(log);
     }
 
-    /** Makes sure that a disk has the directories that every machine has, for good. Meant for one that is not attached. */
+    /**
+     * Durably creates the standard directories of a machine, if they are missing. Intended for a disk that is not
+     * attached.
+     */
     public static void prepare(SimDisk disk, String workingDirectory) throws IOException {
         FileTree tree = disk.tree("/");
         for (String directory : List.of(TEMPORARY, workingDirectory)) {
@@ -122,13 +128,13 @@ public final class SimFiles {
                     tree.createDirectory(path.toString(), directory.equals(TEMPORARY) ? 01777 : 0755);
                     tree.open(String.valueOf(path.getParent()), 0).sync();
                 } catch (FileAlreadyExistsException e) {
-                    // from an earlier life, or on the way to another
+                    // created by an earlier incarnation, or as the parent of another directory
                 }
             }
         }
     }
 
-    /** A path after the directories on the way to it, without the root. */
+    /** Returns the ancestors of a path except the root, followed by the path itself. */
     private static List<Path> parents(Path path) {
         List<Path> all = new ArrayList<>();
         for (int count = 1; count <= path.getNameCount(); count++) {
@@ -301,9 +307,9 @@ public final class SimFiles {
         return workingDirectory.resolve(path).normalize();
     }
 
-    // Two methods of paths that ask the operating system past their provider.
+    // Two methods of Path that call the operating system without going through the provider.
 
-    /** What {@code Path.toAbsolutePath} gives. */
+    /** Implements {@code Path.toAbsolutePath}. */
     public Path toAbsolutePath(Path path) {
         return workingDirectory.resolve(path);
     }
@@ -343,13 +349,13 @@ public final class SimFiles {
         }
     }
 
-    // What the rest of the package asks.
+    // Methods for the rest of the package.
 
     FileTree tree() {
         return tree;
     }
 
-    /** Has the calling thread wait for the disk. */
+    /** Runs a disk call and blocks the calling thread until it completes. */
     <T> T call(IoCall<T> call) throws IOException {
         try {
             return access.call(call);
@@ -358,7 +364,7 @@ public final class SimFiles {
         }
     }
 
-    /** As {@link #call}, where nothing comes of it. */
+    /** Like {@link #call}, for a call without a result. */
     void run(IoRun call) throws IOException {
         call(() -> {
             call.run();
@@ -366,7 +372,7 @@ public final class SimFiles {
         });
     }
 
-    /** Something to do with a disk that gives nothing back. */
+    /** A disk operation without a result. */
     @FunctionalInterface
     interface IoRun {
         void run() throws IOException;
@@ -411,9 +417,9 @@ public final class SimFiles {
         }));
     }
 
-    // Temporary files, whose names the JDK would draw from the operating system.
+    // Temporary files. The JDK would name them with randomness from the operating system.
 
-    /** Makes a new file with a name out of the seed. */
+    /** Creates a file with a name that depends on the seed. */
     public Path createTemporaryFile(Path directory, String prefix, String suffix) throws IOException {
         while (true) {
             Path path = directory.resolve(temporaryName(prefix, suffix));
@@ -422,12 +428,12 @@ public final class SimFiles {
                 open(path.toString(), OpenMode.NEW, 0600).close();
                 return path;
             } catch (FileAlreadyExistsException e) {
-                // of an earlier life; the next one will do
+                // left by an earlier incarnation; try the next name
             }
         }
     }
 
-    /** Makes a new directory with a name out of the seed. */
+    /** Creates a directory with a name that depends on the seed. */
     public Path createTemporaryDirectory(Path directory, String prefix) throws IOException {
         while (true) {
             Path path = directory.resolve(temporaryName(prefix, ""));
@@ -435,7 +441,7 @@ public final class SimFiles {
                 run(() -> createDirectory(path.toString(), 0700));
                 return path;
             } catch (FileAlreadyExistsException e) {
-                // of an earlier life; the next one will do
+                // left by an earlier incarnation; try the next name
             }
         }
     }

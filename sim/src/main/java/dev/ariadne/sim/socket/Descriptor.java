@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Something a program has open, and can wait for. */
+/** An open file descriptor that a program can wait on. */
 abstract class Descriptor {
     final WaitingThreads waiting = new WaitingThreads();
 
-    /** The sets that it is in. */
+    /** The epoll sets that contain this descriptor. */
     final List<Watcher> watchers = new ArrayList<>(1);
 
     final PollingLoop polling = new PollingLoop();
@@ -19,17 +19,20 @@ abstract class Descriptor {
     /** Whether a write waits until it has written everything. For other calls the JDK does the waiting. */
     boolean isBlocking = true;
 
-    /** Set when it is about to be closed while threads use it. */
+    /** Set when the descriptor is about to be closed while threads are using it. */
     private boolean isReleased;
 
-    /** What it is ready for, in the bits of {@link NetCalls}. */
+    /** Returns the operations that are ready, as bits of {@link NetCalls}. */
     abstract int ready();
 
     final int readyNow() {
         return isReleased ? NetCalls.IN | NetCalls.OUT | NetCalls.HANG_UP : ready();
     }
 
-    /** What is there to read, at most so much; nothing at the end, and null if there is nothing yet. */
+    /**
+     * Reads at most the given number of bytes. Returns an empty array at the end of the stream, and null if no data is
+     * available yet.
+     */
     final byte @Nullable [] readNow(int most) throws IOException {
         return isReleased ? new byte[0] : read(most);
     }
@@ -69,7 +72,7 @@ abstract class Descriptor {
         changed();
     }
 
-    /** It may be ready for more than before. */
+    /** Signals that further operations may have become ready. */
     final void changed() {
         waiting.wakeAll();
         watchers.forEach(Descriptor::changed);

@@ -69,7 +69,7 @@ public final class HostNames {
         }
     }
 
-    /** The address by which a name is known, with that name; null if nobody has it. */
+    /** Returns the address for a name, or null if the name is unknown. The address carries the name. */
     @Nullable
     InetAddress find(String name) {
         if (Ascii.equalsIgnoreCase(name, "localhost")) {

@@ -73,7 +73,7 @@ final class Options {
         values.put(name, value instanceof Integer number ? (Object) adjust(name, number) : value);
     }
 
-    /** Validates a value and returns what Linux would store. */
+    /** Validates a value and returns it as Linux would store it. */
     private int adjust(String name, int value) throws SocketException {
         return switch (name) {
             case "SO_SNDBUF", "SO_RCVBUF" -> {

@@ -11,7 +11,7 @@ final class PipeEnd extends Descriptor {
 
     private final boolean reads;
 
-    /** What was written and not read; that of the end to read from is the one that counts. */
+    /** The bytes that have been written but not read. Only the read end uses this field. */
     private byte[] bytes = new byte[0];
 
     private PipeEnd other = this;
@@ -21,7 +21,7 @@ final class PipeEnd extends Descriptor {
         this.reads = reads;
     }
 
-    /** The end to read from, whose {@link #other} is the one to write to. */
+    /** Creates a pipe and returns its read end, whose {@link #other} is the write end. */
     static PipeEnd pair() {
         PipeEnd source = new PipeEnd(true);
         PipeEnd sink = new PipeEnd(false);

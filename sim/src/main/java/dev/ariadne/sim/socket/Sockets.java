@@ -49,7 +49,7 @@ public final class Sockets extends NetCalls {
     /** Detects a loop that only opens and closes descriptors, which would also stop the clock. */
     private final PollingLoop churn = new PollingLoop();
 
-    /** Counts successful reads, writes and accepts, to tell a busy selector from a spinning one. */
+    /** Counts successful reads, writes and accepts, to distinguish a busy selector from a spinning one. */
     private long transfers;
 
     public Sockets(Host host, HostNames names) {
@@ -66,7 +66,7 @@ public final class Sockets extends NetCalls {
         stack.serveUdp(new Endpoint(nameServer, NameServer.PORT), new NameServer(names)::respond);
     }
 
-    /** What the network brings goes here. */
+    /** Returns the stack that receives this process's packets. */
     public NetworkStack stack() {
         return stack;
     }

@@ -155,7 +155,7 @@ final class StreamSocket extends InetSocket {
             observer().sent(data, count);
             return count;
         } catch (SocketException e) {
-            throw failed(new IOException(e.getMessage(), e)); // as the JDK has it for channels
+            throw failed(new IOException(e.getMessage(), e)); // the JDK's channels throw a plain IOException here
         }
     }
 

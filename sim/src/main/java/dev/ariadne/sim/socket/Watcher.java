@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A set of descriptors to wait for, as epoll has it on Linux: it tells of whoever is ready for as long as that is so. */
+/** A level-triggered epoll set: it reports a descriptor for as long as that descriptor is ready. */
 final class Watcher extends Descriptor {
     // Operations and error numbers of Linux.
     private static final int ADD = 1;
@@ -54,7 +54,7 @@ final class Watcher extends Descriptor {
         return 0;
     }
 
-    /** Takes a descriptor out of the set, if it is there. */
+    /** Removes a descriptor from the set, if it is present. */
     void forget(int number) {
         Watched there = all.remove(number);
         if (there != null) {
@@ -62,7 +62,7 @@ final class Watcher extends Descriptor {
         }
     }
 
-    /** Those that are ready, so many at most, each with what it is ready for behind it. */
+    /** Returns at most the given number of ready descriptors, each followed by its ready bits. */
     int[] collect(int most) {
         int[] found = NONE;
         int length = 0;

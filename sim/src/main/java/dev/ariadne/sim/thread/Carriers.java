@@ -10,10 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real threads that carry the simulated threads of a run, on a JVM that can leave code and go on with it elsewhere. One is enough as long as
- * nothing keeps a simulated thread where it is; who is kept has its carrier for itself, and another one carries the others on.
+ * The real threads that run a run's simulated threads as continuations, on JVMs that support this. One carrier is
+ * enough unless a simulated thread is pinned. A pinned thread keeps its carrier, and another carrier runs the remaining
+ * threads.
  *
- * <p>All methods are called by whoever has the baton.
+ * <p>All methods are called by the thread that holds the baton.
  */
 final class Carriers {
     private static final boolean ARE_USED = Continuations.areThere() && areWanted();
@@ -22,13 +23,13 @@ final class Carriers {
 
     private final ArrayDeque<Carrier> idle = new ArrayDeque<>();
 
-    /** Those that were left while they hold monitors which the JVM has entered by itself. */
+    /** The threads that were unmounted while holding monitors that the JVM entered directly. */
     private final Set<SimThread> holders = ConcurrentHashMap.newKeySet();
 
-    /** Who has the next turn after the thread that is being left; null if that is up to whoever drives the world. */
+    /** The thread that runs after the one being unmounted; null if the driver decides. */
     private @Nullable SimThread successor;
 
-    /** Whoever debugs a program wants to see its own threads. */
+    /** Returns whether to use carriers. A debugger needs the program's own threads instead. */
     private static boolean areWanted() {
         String wish = System.getProperty("sim.continuations");
         return wish == null
@@ -41,7 +42,7 @@ final class Carriers {
         return ARE_USED;
     }
 
-    /** Lets a simulated thread go on that is on no real one. Returns false if it has come to one meanwhile. */
+    /** Mounts and resumes an unmounted thread. Returns false if the thread has been mounted in the meantime. */
     boolean carry(SimThread thread) {
         Carrier carrier = idle.isEmpty() ? started() : idle.pop();
         if (thread.take(carrier.thread)) {
@@ -59,9 +60,9 @@ final class Carriers {
     }
 
     /**
-     * Leaves the current simulated thread. Returns true when it has another turn, and false at once if it cannot be left.
+     * Unmounts the current simulated thread. Returns true at its next turn, or false immediately if it is pinned.
      *
-     * @param holds whether it holds a monitor that the JVM has entered by itself
+     * @param holds whether the thread holds a monitor that the JVM entered directly
      */
     boolean leave(SimThread thread, @Nullable SimThread next, boolean holds) {
         successor = next;
@@ -79,9 +80,9 @@ final class Carriers {
     }
 
     /**
-     * Brings all that hold monitors which the JVM has entered by itself to real threads, each to one of its own: it names no others as owners.
-     * Called by whoever drives the world while the one that has the baton seems to be kept out of such a monitor. That can be another run's, so that
-     * the one with the baton may go on meanwhile.
+     * Mounts each thread that holds a JVM-entered monitor on a carrier of its own, because the JVM reports only mounted
+     * threads as monitor owners. The driver calls this when the running thread appears to be blocked on such a monitor.
+     * The monitor may belong to another run, so the running thread may resume during this call.
      */
     void settle() {
         Thread asker = Continuations.carrier();
@@ -93,12 +94,12 @@ final class Carriers {
                 carrier.goOn(holder);
                 arrived.take();
             } else {
-                carrier.baton.give(carrier.thread); // which ends it
+                carrier.baton.give(carrier.thread); // this ends the carrier
             }
         }
     }
 
-    /** Ends those that have nobody left to carry. */
+    /** Ends the idle carriers. */
     void close() {
         for (Carrier carrier : idle) {
             carrier.baton.give(carrier.thread);
@@ -111,7 +112,7 @@ final class Carriers {
         final Baton baton = new Baton();
         final Thread thread = new Thread(null, this, "simulated threads", STACK_BYTES, false);
 
-        /** Whom to carry on with; null if there is nobody any more. */
+        /** The next thread to run; null if the carrier is to end. */
         @Nullable
         SimThread next;
 
@@ -120,7 +121,7 @@ final class Carriers {
             thread.setContextClassLoader(null);
         }
 
-        /** Carries on with a thread that has taken this place. */
+        /** Resumes this carrier with a thread that has been assigned to it. */
         void goOn(SimThread taken) {
             next = taken;
             baton.give(thread);
@@ -138,7 +139,9 @@ final class Carriers {
             }
         }
 
-        /** Carries a thread until it is left. Returns who is next, unless that one goes on elsewhere. */
+        /**
+         * Runs a thread until it unmounts. Returns its successor, or null if this carrier is not to run the successor.
+         */
         private @Nullable SimThread carry(SimThread now) {
             now.carry(thread);
             SimThread after = successor;

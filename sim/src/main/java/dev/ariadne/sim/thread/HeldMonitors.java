@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors that a thread holds in code of the JDK, where they are the JVM's too. Other threads can only find them taken once this one
- * gives way, and are told then: most are left before.
+ * The monitors that a thread holds in JDK code, where they are also real JVM monitors. Other threads can contend for
+ * them only after this thread yields, so they are published only then. Most are released earlier.
  */
 final class HeldMonitors {
     private final SimThread thread;
@@ -15,14 +15,14 @@ final class HeldMonitors {
     /** Innermost last. */
     private @Nullable Object[] held = new @Nullable Object[8];
 
-    /** Which of them the JVM has entered by itself, so that it alone keeps others out. */
+    /** For each monitor, whether the JVM entered it directly, so that only the JVM excludes other threads. */
     private boolean[] byJvm = new boolean[8];
 
     private int enteredByJvm;
 
     private int size;
 
-    /** So many of them, from the outermost on, others know of. */
+    /** The number of monitors, counted from the outermost, that have been published. */
     private int told;
 
     HeldMonitors(SimThread thread) {
@@ -30,9 +30,9 @@ final class HeldMonitors {
     }
 
     /**
-     * Enters the monitor of an object in the simulation, as against the program's own code and other machines.
+     * Enters an object's simulated monitor, which excludes the program's own code and other machines.
      *
-     * @param isByJvm whether the JVM has entered it already, and asked nobody
+     * @param isByJvm whether the JVM has already entered the real monitor without consulting the simulation
      */
     void enter(Object object, boolean isByJvm) {
         boolean isUnwanted =
@@ -59,7 +59,7 @@ final class HeldMonitors {
             at--;
         }
         if (at < 0) {
-            return; // it was entered by code that has nothing to do with the simulation
+            return; // code outside the simulation entered this monitor
         }
         enteredByJvm -= byJvm[at] ? 1 : 0;
         System.arraycopy(byJvm, at + 1, byJvm, at, size - at - 1);
@@ -68,11 +68,11 @@ final class HeldMonitors {
         if (at < told) {
             told--;
             thread.leave(object);
-            thread.threads.shared.leave(thread, object); // dead or not, since others may wait for it
+            thread.threads.shared.leave(thread, object); // even if this thread was killed, since other threads may be waiting for the monitor
         }
     }
 
-    /** Lets others know, before the thread gives way. */
+    /** Publishes the held monitors before the thread yields. */
     void tell() {
         while (told < size) {
             tell(Objects.requireNonNull(held[told++]));
@@ -84,7 +84,7 @@ final class HeldMonitors {
         thread.threads.shared.enter(thread, object);
     }
 
-    /** Whether the JVM keeps others out of one that it has entered by itself. */
+    /** Returns whether the thread holds a monitor that the JVM entered directly. */
     boolean isAnyByJvm() {
         return enteredByJvm > 0;
     }

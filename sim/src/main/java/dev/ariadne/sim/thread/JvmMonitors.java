@@ -7,13 +7,16 @@ import java.lang.management.ThreadInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors that the JVM enters by itself, before any code of a synchronized method runs. It does so in classes of the JDK that were loaded before
- * they could be rewritten, so that a thread can be kept out where the simulation has no say.
+ * Handles monitors that the JVM enters directly, before any code of a synchronized method runs. This happens in JDK
+ * classes that were loaded before they could be rewritten, so a thread can block outside the simulation's control.
  */
 final class JvmMonitors {
     private JvmMonitors() {}
 
-    /** The object whose monitor a thread cannot enter before another one of its run has left it; null if that is not what keeps it. */
+    /**
+     * Returns the object on whose monitor a thread is blocked by another thread of its run, or null if there is no such
+     * object.
+     */
     static @Nullable Object keepOut(SimThread thread) {
         Thread real = thread.place();
         if (thread.isCarried() && real.getState() != Thread.State.BLOCKED) {
@@ -34,8 +37,8 @@ final class JvmMonitors {
     }
 
     private static @Nullable LockInfo awaited(SimThread thread, Thread real) {
-        // Asked for a stack, the JVM stops the thread first. Otherwise it can crash over one that leaves a continuation
-        // at this moment.
+        // Requesting a stack makes the JVM stop the thread first. Otherwise the JVM can crash if the thread is just
+        // leaving a continuation.
         ThreadInfo info =
                 ManagementFactory.getThreadMXBean().getThreadInfo(ThreadHooks.jvmId(real), thread.isCarried() ? 1 : 0);
         return info == null || info.getThreadState() != Thread.State.BLOCKED ? null : info.getLockInfo();

@@ -13,16 +13,16 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The monitors of a process, or those that the JDK has once for all: as far as they are held, or waited for. */
+/** The held or awaited monitors of one process, or those of the JDK, which all processes share. */
 public final class Monitors {
     private static final Field LOCK_OWNER = lockOwnerField();
 
     private final Draws choice;
 
-    /** Whether threads of other processes may have a hand in them. */
+    /** Whether threads of several processes may use these monitors. */
     private final boolean areShared;
 
-    /** By identity: a table with a power of two places, in which a search goes on until an empty one. */
+    /** An identity hash table with linear probing. Its size is a power of two. */
     private @Nullable Monitor[] table = new @Nullable Monitor[64];
 
     private int size;
@@ -44,10 +44,10 @@ public final class Monitors {
         @Nullable
         Throwable stack;
 
-        /** Those who want to enter, in order. */
+        /** The threads that wait to enter, in order. */
         final ArrayDeque<SimThread> entering = new ArrayDeque<>(0);
 
-        /** Those who wait to be notified. */
+        /** The threads that wait to be notified. */
         final List<SimThread> waiting = new ArrayList<>(0);
 
         Monitor(Object object, int hash) {
@@ -59,7 +59,7 @@ public final class Monitors {
             return owner == null && entering.isEmpty() && waiting.isEmpty();
         }
 
-        /** Hears that a thread is in line no more. */
+        /** Is called when a thread leaves the entry queue. */
         void leave(SimThread thread) {
             if (entering.remove(thread) && isUnused()) {
                 Monitors.this.remove(this);
@@ -68,8 +68,8 @@ public final class Monitors {
     }
 
     /**
-     * @param choice who is notified
-     * @param areShared whether threads of other processes may have a hand in them
+     * @param choice chooses the thread to notify
+     * @param areShared whether threads of several processes may use these monitors
      */
     public Monitors(Draws choice, boolean areShared) {
         this.choice = choice;
@@ -91,7 +91,7 @@ public final class Monitors {
             queue(thread, monitor);
             waitFor(thread, Long.MAX_VALUE, false);
             unqueue(thread);
-            monitor = monitor(wanted.object); // nobody may have used it meanwhile, and then it is another one
+            monitor = monitor(wanted.object); // an unused monitor may have been removed in the meantime, so look it up again
         }
         monitor.owner = thread;
         monitor.entered = times;
@@ -101,14 +101,14 @@ public final class Monitors {
         }
     }
 
-    /** Lines a thread up for a monitor that another one holds. */
+    /** Queues a thread for a monitor that another thread holds. */
     private void queue(SimThread thread, Monitor monitor) {
         monitor.entering.add(thread);
         thread.waitsFor = monitor;
         checkCircle(thread);
     }
 
-    /** Takes a thread out of the line that it is in, if it is in one. */
+    /** Removes a thread from its entry queue, if it is in one. */
     static void unqueue(SimThread thread) {
         if (thread.waitsFor instanceof Monitor monitor) {
             thread.waitsFor = null;
@@ -116,7 +116,7 @@ public final class Monitors {
         }
     }
 
-    /** Lines a thread up if another one holds the monitor of an object. Returns whether it does. */
+    /** Queues a thread if another thread holds the object's monitor. Returns whether it was queued. */
     boolean queueIfTaken(SimThread thread, Object object) {
         Monitor monitor = find(object);
         if (monitor == null || monitor.owner == null || monitor.owner == thread) {
@@ -126,7 +126,7 @@ public final class Monitors {
         return true;
     }
 
-    /** Whether nobody holds the monitor of an object, or the thread itself does. */
+    /** Returns whether the object's monitor is free or is held by the given thread. */
     boolean isFree(SimThread thread, Object object) {
         if (size == 0) {
             return true;
@@ -135,7 +135,9 @@ public final class Monitors {
         return monitor == null || monitor.owner == null || monitor.owner == thread;
     }
 
-    /** Whether a thread can have the monitor of an object without a word, since nobody else wants it. */
+    /**
+     * Returns whether a thread can take the object's monitor without publishing that, because no other thread wants it.
+     */
     boolean isUnwanted(SimThread thread, Object object) {
         if (size == 0) {
             return true;
@@ -144,7 +146,7 @@ public final class Monitors {
         return monitor == null || monitor.owner == thread || (monitor.owner == null && monitor.entering.isEmpty());
     }
 
-    /** The object with a hash and a class whose monitor another thread holds. */
+    /** Returns the object with the given hash and class whose monitor another thread holds. */
     @Nullable
     Object taken(SimThread thread, int hash, String className) {
         for (Monitor monitor : table) {
@@ -227,7 +229,7 @@ public final class Monitors {
         }
     }
 
-    /** Leaves a monitor however often it was entered, which is returned; 0 if it is not the thread's. */
+    /** Releases a monitor completely. Returns the hold count, which is 0 if the thread does not own the monitor. */
     int leaveAll(SimThread thread, Object object) {
         Monitor monitor = find(object);
         if (monitor == null || monitor.owner != thread) {
@@ -237,7 +239,7 @@ public final class Monitors {
         return monitor.entered;
     }
 
-    /** Enters a monitor again as often as it was left. */
+    /** Enters a monitor again and restores its hold count. */
     void enterAgain(SimThread thread, Object object, int times) {
         if (times > 0) {
             acquire(thread, monitor(object), times);
@@ -285,7 +287,7 @@ public final class Monitors {
         }
     }
 
-    /** Before a thread parks for good unless another one wakes it. */
+    /** Checks for a deadlock before a thread parks without a timeout. */
     void checkLocks(SimThread thread) {
         if (LockSupport.getBlocker(thread.thread()) instanceof AbstractOwnableSynchronizer lock) {
             thread.waitsFor = lock;
@@ -294,8 +296,8 @@ public final class Monitors {
     }
 
     /**
-     * Whether a thread is about to wait for a lock that someone outside of its run holds, such as one that the JDK has once for all. No time
-     * passes while it is waited for.
+     * Returns whether a thread is about to wait for a lock that a thread outside its run holds, such as a global lock
+     * of the JDK. Such a wait takes no simulated time.
      */
     boolean isLockedOutside(SimThread thread) {
         if (LockSupport.getBlocker(thread.thread()) instanceof AbstractOwnableSynchronizer lock) {
@@ -401,7 +403,7 @@ public final class Monitors {
         }
     }
 
-    /** Takes a monitor out, and puts those behind it where they are found without it. */
+    /** Removes a monitor, and moves the entries after it so that probing still finds them. */
     private void remove(Monitor monitor) {
         size--;
         int at = monitor.hash & (table.length - 1);

@@ -4,46 +4,45 @@ import dev.ariadne.sim.world.World;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spares the switches between real threads, which cost more than most of what happens between them. A simulated thread that gives way runs the
- * world on by itself until another one has its turn, and hands over to that one, or until it has a turn again. Only where an event needs the
- * thread that runs the world otherwise does that one go on.
+ * Avoids switches between real threads, which cost more than most of the work between them. A simulated thread that
+ * yields runs the world's events itself until a thread gets the next turn. It then hands over to that thread directly,
+ * or continues if the turn is its own. The driver resumes only for events that must run on it.
  *
- * <p>All threads of a run share it. What happens, and when, is the same with and without it.
+ * <p>All threads of a run share one relay. It changes neither the events nor their times.
  */
 public final class Relay {
     private final World world;
     private final Carriers carriers = new Carriers();
 
-    /** The thread for which the one that runs the world has made way, and on which it waits. */
+    /** The thread to which the driver handed the turn, and on which the driver waits. */
     private @Nullable SimThread first;
 
-    /** Whose turn it is, or was last. */
+    /** The thread that has the turn, or had it last. */
     private volatile @Nullable SimThread running;
 
-    /** Whether what comes after a turn is still to be done. */
+    /** Whether the bookkeeping after a turn is still pending. */
     private boolean isOpen;
 
-    /** Whether a thread that has given way runs the world. */
+    /** Whether a thread that has yielded is running the world's events. */
     private volatile boolean isMoved;
 
-    /** Set once somebody has lost patience: whoever gives way next leaves the world alone. */
+    /** Set by {@link #recall}: the next thread that yields returns control to the driver. */
     private volatile boolean isRecalled;
 
     public Relay(World world) {
         this.world = world;
     }
 
-    /** What the threads of the run are carried by. */
     Carriers carriers() {
         return carriers;
     }
 
-    /** Ends the threads that have carried others, once those have ended. */
+    /** Ends the carriers, after the simulated threads have ended. */
     public void end() {
         carriers.close();
     }
 
-    /** Lets a thread have its turn: at once, or as soon as the one that has given way is done with this event. */
+    /** Gives a thread the turn: immediately, or as soon as the yielding thread has completed this event. */
     void turn(SimThread next) {
         running = next;
         isOpen = true;
@@ -67,7 +66,10 @@ public final class Relay {
         }
     }
 
-    /** Runs the world on, on a thread that gives way. Returns whose turn it is then; null if that is up to {@link #first}. */
+    /**
+     * Runs events on a yielding thread. Returns the thread that has the next turn, or null if control returns to the
+     * driver through {@link #first}.
+     */
     @Nullable
     SimThread runOn(SimThread thread) {
         if (isRecalled || thread.threads.isStuck() || !world.canRunOn()) {
@@ -82,13 +84,13 @@ public final class Relay {
         }
     }
 
-    /** The thread that the one which runs the world waits for. */
+    /** Returns the thread on which the driver waits. */
     SimThread first(SimThread otherwise) {
         SimThread asked = first;
         return asked == null ? otherwise : asked;
     }
 
-    /** Whose turn it is, or was last. */
+    /** Returns the thread that has the turn, or had it last. */
     SimThread running(SimThread otherwise) {
         SimThread last = running;
         return last == null ? otherwise : last;
@@ -98,7 +100,7 @@ public final class Relay {
         return isMoved;
     }
 
-    /** Has whoever gives way next leave the world to the one that runs it otherwise. */
+    /** Makes the next thread that yields return control to the driver. */
     void recall() {
         isRecalled = true;
     }

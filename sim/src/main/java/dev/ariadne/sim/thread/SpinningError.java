@@ -1,8 +1,8 @@
 package dev.ariadne.sim.thread;
 
 /**
- * Ends a run in which a thread does not give way: it turns in a loop without ever waiting, or blocks where the JVM itself waits. Its stack is
- * that of the thread.
+ * Ends a run in which a thread never yields, because it loops without waiting or blocks inside the JVM. The stack trace
+ * is that thread's.
  */
 public final class SpinningError extends Error {
     private static final long serialVersionUID = 1;

@@ -4,9 +4,9 @@ import dev.ariadne.sim.hook.Guest;
 import java.util.Arrays;
 import java.util.Set;
 
-/** Where threads are, as their program knows it: without the simulation's own code. */
+/** Inspects stack traces as the program sees them, without the simulator's frames. */
 public final class Stacks {
-    /** Where threads of pools and timers wait that have nothing to do. */
+    /** The methods in which idle pool and timer threads wait. */
     private static final Set<String> IDLE = Set.of(
             "java.util.concurrent.ThreadPoolExecutor.getTask",
             "java.util.concurrent.ForkJoinPool.awaitWork",
@@ -24,7 +24,7 @@ public final class Stacks {
         return guest == null ? thread.getStackTrace() : guest.stackTrace();
     }
 
-    /** A stack without what the simulation has on it. */
+    /** Returns a stack trace without the simulator's frames. */
     static StackTraceElement[] plain(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim.")
@@ -62,7 +62,7 @@ public final class Stacks {
         return place(plain(thrown.getStackTrace()));
     }
 
-    /** The line of the program that a thread is at, or else that of the JDK. */
+    /** Returns a thread's current line in the program, or else in the JDK. */
     public static String place(Thread thread) {
         return place(of(thread));
     }
@@ -76,7 +76,7 @@ public final class Stacks {
                 .orElse("no known place");
     }
 
-    /** Whether a thread of a pool waits for something to do. */
+    /** Returns whether a pool thread is waiting for work. */
     public static boolean isIdle(Thread thread) {
         return Arrays.stream(all(thread))
                 .anyMatch(frame ->

@@ -14,28 +14,28 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The process that threads belong to: what they ask that is not about threads. */
+/** The process that owns a set of threads. It provides all services that are unrelated to threading. */
 public interface ThreadOwner {
-    /** Names it in what is told of its threads. */
+    /** Returns the process's name for messages about its threads. */
     String name();
 
-    /** Hears that a thread has ended, and whether one is left that keeps the process alive. */
+    /** Is called when a thread has ended. {@code isAnyoneLeft} is true if another thread keeps the process alive. */
     void ended(SimThread thread, boolean isAnyoneLeft);
 
-    /** Hears what a thread did not catch. Returns whether the program's own handlers are to hear of it. */
+    /** Is called for an uncaught exception. Returns whether the program's own handlers should receive it. */
     boolean uncaught(SimThread thread, Throwable thrown);
 
     /**
-     * Hears that threads wait for each other in a circle.
+     * Is called when threads wait for each other in a cycle.
      *
-     * @param circle tells of each what it waits for
+     * @param circle describes the lock that each thread waits for
      */
     void deadlock(String circle, List<SimThread> threads);
 
-    /** Hears that all threads wait for what only another one of them could do. */
+    /** Is called when every thread is in a wait that only another thread of the process could end. */
     void stuck();
 
-    /** The local wall clock at a time of the local monotonic one, in nanoseconds since the epoch. */
+    /** Converts a time of the local monotonic clock to local wall clock time, in nanoseconds since the epoch. */
     long epochNanos(long nanoTime);
 
     int processors();
@@ -44,14 +44,14 @@ public interface ThreadOwner {
 
     ScheduledThreadPoolExecutor delayer();
 
-    /** Ends the process from one of its threads, which then never goes on. */
+    /** Ends the process from one of its threads. That thread never resumes. */
     void exit(int status, boolean runsHooks);
 
     void addShutdownHook(Thread hook);
 
     boolean removeShutdownHook(Thread hook);
 
-    /** Ends the run with a sentence that names a call for which there is no simulated counterpart. */
+    /** Ends the run with a message that names a call that is not simulated. */
     void refuse(String call);
 
     /** See {@link Guest#refuse(String, String)}. */
@@ -113,7 +113,7 @@ public interface ThreadOwner {
 
     Properties properties();
 
-    /** @param replaced null for those of a fresh process */
+    /** @param replaced the new system properties, or null to restore those of a new process */
     void properties(@Nullable Properties replaced);
 
     Map<String, String> environment();
@@ -122,10 +122,10 @@ public interface ThreadOwner {
 
     void output(boolean isError, PrintStream replaced);
 
-    /** The next number of a series. */
+    /** Returns the next number of a series. */
     int next(Guest.Series series);
 
-    /** The next identity hash for objects of a kind, which has a hash itself. */
+    /** Returns the next identity hash for a kind of object. The argument is a hash of that kind. */
     int drawHash(int kind);
 
     long salt();

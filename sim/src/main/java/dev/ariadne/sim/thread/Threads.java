@@ -9,28 +9,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of one incarnation of a process: who is ready to go on, and who is next. */
+/** The threads of one incarnation of a process, and their scheduler. */
 public final class Threads {
-    /** What a slice takes at least, so that time passes whatever a program does. */
+    /** The minimum duration of a slice, so that time passes in every program. */
     private static final long SLICE_NANOS = 1_000;
 
-    /** What a look at a clock takes. */
+    /** The simulated duration of reading a clock. */
     private static final long READING_NANOS = 20;
 
-    /** A thread that has looked so often gives way: it may wait for the time to pass. */
+    /** A thread yields after this many clock readings, because it may be waiting for time to pass. */
     private static final int READINGS_MAX = 2_000;
 
     /** A traced run looks at the stack for at most this many readings of the clock in one slice, so that a busy wait stays cheap. */
     private static final int READINGS_OBSERVED = 32;
 
-    /** Some bugs show where threads alternate often, and others where one of them gets far while another stands still. */
+    /** Some bugs need frequent thread switches, and others need one thread to run far ahead of another. */
     private static final int[] PLACES_PER_PREEMPTION = {3, 8, 24, 72};
 
     final ThreadedHost host;
     final ThreadOwner owner;
     final Monitors monitors;
 
-    /** Those of the JDK, which all processes of a run share. */
+    /** The JDK's monitors, which all processes of a run share. */
     final Monitors shared;
 
     final Relay relay;
@@ -42,19 +42,19 @@ public final class Threads {
     private final Draws choice;
     private final Draws preemption;
 
-    /** One in so many places where another thread may go on is one where another does. */
+    /** On average, one in this many scheduling points preempts the running thread. */
     private final int placesPerPreemption;
 
     private final List<SimThread> ready = new ArrayList<>();
 
-    /** Those that have not ended, in the order in which they were started. */
+    /** The live threads, in the order in which they were started. */
     private final List<SimThread> all = new ArrayList<>();
 
     private @Nullable SimThread running;
     private boolean sliceIsDue;
     private boolean ended;
 
-    /** Looks at a clock in this slice. */
+    /** The number of clock readings in this slice. */
     private int readings;
 
     private long lastReading = Long.MIN_VALUE;
@@ -68,9 +68,9 @@ public final class Threads {
     long cpuNanos;
 
     /**
-     * @param owner what threads ask that is not about threads
-     * @param shared the monitors of the JDK itself, one for all processes of a run
-     * @param relay one for all processes of a run
+     * @param owner the process that owns the threads
+     * @param shared the JDK's monitors, which all processes of a run share
+     * @param relay shared by all processes of a run
      */
     public Threads(ThreadedHost host, ThreadOwner owner, Monitors shared, Relay relay) {
         this.host = host;
@@ -89,7 +89,7 @@ public final class Threads {
         return activities;
     }
 
-    /** Starts a thread from outside, such as the first of a process. */
+    /** Starts a thread from outside the process, such as its main thread. */
     public SimThread start(Thread thread) {
         SimThread simulated = add(thread);
         thread.start();
@@ -117,27 +117,26 @@ public final class Threads {
         peak = all.size();
     }
 
-    /** Whether other threads belong to the same run, and not to another one in the same JVM. */
+    /** Returns whether the given threads belong to this run, rather than to another run in the same JVM. */
     boolean areOfSameRun(Threads others) {
         return host.trace() == others.host.trace();
     }
 
-    /** Those that have not ended. */
     public List<SimThread> alive() {
         return List.copyOf(all);
     }
 
-    /** Whether a thread keeps its process alive. */
+    /** Returns whether any thread keeps the process alive. */
     boolean isAnyoneLeft() {
         return all.stream().anyMatch(thread -> !thread.isDaemon());
     }
 
-    /** Whether all threads wait for what only another one of them could do. */
+    /** Returns whether every thread is in a wait that only another thread of the process could end. */
     public boolean isStuck() {
         if (ended || !ready.isEmpty() || all.isEmpty()) {
             return false;
         }
-        for (SimThread thread : all) { // asked after every slice
+        for (SimThread thread : all) { // this runs after every slice
             if (!thread.dependsOnThreads()) {
                 return false;
             }
@@ -186,7 +185,7 @@ public final class Threads {
         }
     }
 
-    /** Hears that the thread whose turn it was has given way. */
+    /** Is called when the running thread has yielded. */
     void turnIsOver() {
         running = null;
         if (isStuck()) {
@@ -202,7 +201,7 @@ public final class Threads {
         }
     }
 
-    /** Tells of something that may lead to a record; see {@link Trace#tellsDetails}. */
+    /** Reports an unhashed detail; see {@link Trace#tellsDetails}. */
     void detail(String kind, String text) {
         Trace trace = host.trace();
         if (trace.tellsDetails()) {
@@ -210,12 +209,12 @@ public final class Threads {
         }
     }
 
-    /** Whether a running thread should give way where it need not. */
+    /** Returns whether to preempt the running thread at this scheduling point. */
     boolean preempts() {
         return !ready.isEmpty() && preemption.nextInt(placesPerPreemption) == 0;
     }
 
-    /** The local monotonic clock, which goes on a little with every look. */
+    /** Reads the local monotonic clock, which advances slightly with every reading. */
     long nanoTime(SimThread thread) {
         if (thread.observer != null && readings < READINGS_OBSERVED) {
             SimThread.simulate(thread.observer::readsClock);
@@ -228,7 +227,7 @@ public final class Threads {
         return lastReading;
     }
 
-    /** Ends all threads. Each unwinds by itself, and nothing it does on the way has an effect. */
+    /** Ends all threads. Each unwinds its own stack, and code that runs during the unwinding has no effect. */
     public void end() {
         ended = true;
         ready.clear();

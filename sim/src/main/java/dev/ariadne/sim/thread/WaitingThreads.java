@@ -3,20 +3,20 @@ package dev.ariadne.sim.thread;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Threads that wait for something of the simulation to change, such as a socket. */
+/** The threads that wait for a simulated resource, such as a socket, to change. */
 public final class WaitingThreads {
     private final List<SimThread> threads = new ArrayList<>(1);
 
-    /** Waits on the current thread until something has changed. */
+    /** Blocks the current thread until the resource changes. */
     public void await(SimThread thread) {
         await(thread, Long.MAX_VALUE, false);
     }
 
     /**
-     * Waits on the current thread until something has changed, the time is up on the local clock, or it is interrupted where that is to
-     * end the wait. Returns false if the time was up.
+     * Blocks the current thread until the resource changes, the timeout expires on the local clock or, if the wait is
+     * interruptible, the thread is interrupted. Returns false after a timeout.
      *
-     * @param nanos how long at most; {@link Long#MAX_VALUE} for ever
+     * @param nanos the timeout, or {@link Long#MAX_VALUE} for none
      */
     public boolean await(SimThread thread, long nanos, boolean isInterruptible) {
         threads.add(thread);
@@ -28,7 +28,7 @@ public final class WaitingThreads {
         return !thread.hasTimedOut();
     }
 
-    /** As {@link #await(SimThread)}, for what another thread of the process changes. */
+    /** Like {@link #await(SimThread)}, for a change that only another thread of the process can make. */
     public void awaitThreads(SimThread thread) {
         threads.add(thread);
         try {
@@ -38,7 +38,7 @@ public final class WaitingThreads {
         }
     }
 
-    /** Lets all of them look again. */
+    /** Wakes all waiting threads, so that they check their conditions again. */
     public void wakeAll() {
         List.copyOf(threads).forEach(SimThread::wake);
     }

@@ -1,12 +1,13 @@
 /**
- * Threads of unmodified programs. They are real threads of the JVM, one of which runs at a time: whenever it waits, or might as well be
- * held up, it gives way, and the seed says who goes on.
+ * Schedules the threads of unmodified programs. They are real JVM threads, but only one runs at a time. A thread yields
+ * when it blocks or is preempted, and the seed determines which thread runs next.
  *
- * <p>Whoever gives way runs the world on by itself, see {@link dev.ariadne.sim.thread.Relay}: to switch between real threads costs more than most
- * of what happens in between.
+ * <p>A yielding thread runs the world's events itself, because a switch between real threads costs more than most of
+ * the work between switches; see {@link dev.ariadne.sim.thread.Relay}.
  *
- * <p>{@link dev.ariadne.sim.thread.SimThread} answers the hooks of instrumented code; {@link dev.ariadne.sim.thread.Threads} are those of
- * one incarnation of a process, whose host gives them time.
+ * <p>{@link dev.ariadne.sim.thread.SimThread} implements the hooks that instrumented code calls. {@link
+ * dev.ariadne.sim.thread.Threads} holds the threads of one incarnation of a process, whose host gives them processor
+ * time.
  */
 @NullMarked
 package dev.ariadne.sim.thread;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.world;
 
 /**
- * One thing that the program on a machine did or suffered, in the program's own terms. A {@link Chronicle} keeps activities in addition to
- * the simulator's {@link Event}s. They are not part of the run's hash.
+ * One action or event of the program on a machine, such as a file write or a timeout. A {@link Chronicle} keeps
+ * activities in addition to the simulator's {@link Event}s. They are not part of the run's hash.
  *
  * @param number the position among the run's activities, from 1
  * @param time nanoseconds of simulated time; for a file operation, the time at which it completes

@@ -67,7 +67,7 @@ public final class Chronicle {
         this(10_000_000);
     }
 
-    /** @param eventsMax events after these are counted, and not kept */
+    /** @param eventsMax the capacity; further events are only counted */
     public Chronicle(int eventsMax) {
         checkArgument(eventsMax > 0, "eventsMax must be positive, but is %s", eventsMax);
         this.eventsMax = eventsMax;
@@ -83,7 +83,7 @@ public final class Chronicle {
         return Collections.unmodifiableList(events);
     }
 
-    /** Returns what the programs on machines did, in the order in which they began it. Empty for a run without machines. */
+    /** Returns the programs' activities in the order in which they began. Empty for a run without machines. */
     public List<Activity> activities() {
         return Collections.unmodifiableList(activities);
     }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The own time of code that runs ahead of the world. A job runs at once, as plain blocking code; every call that would have taken
- * time moves the cursor on, and what the job did is stamped with it.
+ * The local time of a job, which runs ahead of the world's clock. A job runs immediately, as plain blocking code. Each
+ * call that would take time advances the cursor, and the job's effects carry the cursor's time.
  *
- * <p>What is done under a cursor reaches the {@link Trace} as one digest when the world's clock gets there, because until then it
- * may still be undone by a crash, and because the order in which jobs are really run must not show.
+ * <p>The job's effects reach the {@link Trace} as one digest when the world's clock catches up. Until then a crash may
+ * still undo them, and the order in which jobs really execute must not affect the trace.
  */
 public final class Cursor {
     private final List<Line> lines = new ArrayList<>();
@@ -20,9 +20,9 @@ public final class Cursor {
     private long digest;
 
     /**
-     * Opens the cursor at a time. Cursors do not nest.
+     * Opens the cursor at the given time. Cursors do not nest.
      *
-     * @param begun the world's time at which the job was settled on, however much later its code really runs
+     * @param begun the world's time at which the job logically began, even if its code really runs later
      */
     public void open(long at, long begun) {
         verify(!running, "cursor opened twice, at %s and %s", now, at);
@@ -33,7 +33,7 @@ public final class Cursor {
         lines.clear();
     }
 
-    /** Closes the cursor and returns what was noted under it. */
+    /** Closes the cursor and returns the notes that were taken while it was open. */
     public Notes close() {
         verify(running, "cursor is not open");
         running = false;
@@ -44,13 +44,13 @@ public final class Cursor {
         return running;
     }
 
-    /** The time the running code has reached. */
+    /** Returns the time that the running job has reached. */
     public long now() {
         verify(running, "no job is running");
         return now;
     }
 
-    /** The time from which on the world can no longer change what the running code meets, except by a crash. */
+    /** Returns the time at which the job began. Later events cannot affect the job, except for a crash. */
     public long begun() {
         verify(running, "no job is running");
         return begun;
@@ -61,19 +61,19 @@ public final class Cursor {
         now += nanos;
     }
 
-    /** Notes something done at the cursor for the trace. */
+    /** Adds a value to the job's digest. */
     public void note(long value) {
         digest = Mixer.fold(Mixer.fold(digest, now), value);
     }
 
-    /** Adds a line for a trace that is told. */
+    /** Adds a line of text for a traced run. */
     public void tell(String kind, String text) {
         lines.add(new Line(now, kind, text));
     }
 
-    /** What was done under a cursor: its end, a digest of it all, and the lines, empty unless told. */
+    /** The end time, digest and trace lines of a job. There are no lines unless the run is traced. */
     public record Notes(long end, long digest, List<Line> lines) {
-        /** Tells what a job had begun that is cut short: all of it is undone. */
+        /** Reports the lines of an aborted job up to the given time. All effects of that job are undone. */
         public void tellUntil(long time, Trace trace, long subject) {
             for (Line line : lines) {
                 if (line.time() <= time) {
@@ -82,7 +82,7 @@ public final class Cursor {
             }
         }
 
-        /** Puts the notes into a trace, as one record. */
+        /** Adds the notes to a trace as one record. */
         public void into(Trace trace, String kind, long subject, String label) {
             for (Line line : lines) {
                 trace.tell(line.time(), line.kind(), subject, subject, line.text());
@@ -91,6 +91,6 @@ public final class Cursor {
         }
     }
 
-    /** A line of the story, not yet told. */
+    /** A trace line that has not been reported yet. */
     public record Line(long time, String kind, String text) {}
 }

@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.random.RandomGenerator;
 
 /**
- * Keyed chance: the n-th draw is a pure function of (seed, label, entity, n), never the next value of a shared stream. Leaving out
- * one fault or one process therefore changes nothing in what the others draw.
+ * A keyed random stream. Its n-th value is a pure function of (seed, label, entity, n), and no stream is shared.
+ * Removing one fault or process therefore does not change the random values of the others.
  *
- * <p>Every draw takes exactly one value. The bounded draws are defined here rather than inherited, so that no JDK can change them;
- * their bias is below 2<sup>-31</sup>.
+ * <p>Every call consumes exactly one value. The bounded methods are defined here rather than inherited, so that they
+ * are the same on every JDK. Their bias is below 2<sup>-31</sup>.
  */
 public final class Draws implements RandomGenerator {
     private final long key;
@@ -19,7 +19,7 @@ public final class Draws implements RandomGenerator {
         this.key = key;
     }
 
-    /** Draws outside of any world, such as for a plan; see {@link World#draws}. */
+    /** Creates a stream that needs no world, for example to generate a plan. See {@link World#draws}. */
     public static Draws of(long seed, String label, long... entity) {
         long key = Mixer.fold(Mixer.mix(seed), Mixer.hash(label));
         for (long part : entity) {
@@ -56,13 +56,13 @@ public final class Draws implements RandomGenerator {
         return origin + nextLong(Math.subtractExact(bound, origin));
     }
 
-    /** From 0 inclusive to 1 exclusive, in steps of 2<sup>-53</sup>. */
+    /** Returns a value from 0 inclusive to 1 exclusive, in steps of 2<sup>-53</sup>. */
     @Override
     public double nextDouble() {
         return (nextLong() >>> 11) * 0x1.0p-53;
     }
 
-    /** True with the given probability. */
+    /** Returns true with the given probability. */
     public boolean chance(double probability) {
         return nextDouble() < probability;
     }

@@ -6,16 +6,16 @@ import static com.google.common.base.Preconditions.checkState;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Actions ordered by time, then by lane, then by arrival: a heap over primitive keys, of four children a node. */
+/** A priority queue of actions, ordered by time, then lane, then insertion. It is a 4-ary heap with primitive keys. */
 public final class EventQueue {
-    /** Lanes are numbered from zero to below this. */
+    /** The exclusive upper bound of lane numbers, which start at zero. */
     public static final int LANES_MAX = 1 << 20;
 
     private static final int ARRIVAL_BITS = 43;
 
     /**
-     * The key of each event: its time, and after that its arrival, with the lane in the upper bits. Side by side, because whoever
-     * looks at the one often needs the other, and so that the four children of a node are close together.
+     * Two keys for each event: its time, and its insertion number with the lane in the upper bits. They are adjacent
+     * for cache locality, since a comparison often reads both keys, and the keys of all four children of a node.
      */
     private long[] keys = new long[128];
 
@@ -50,12 +50,12 @@ public final class EventQueue {
         put(hole, time, arrival, action);
     }
 
-    /** The earliest time, or {@link Long#MAX_VALUE} in an empty queue. */
+    /** Returns the earliest time, or {@link Long#MAX_VALUE} if the queue is empty. */
     public long firstTime() {
         return size == 0 ? Long.MAX_VALUE : keys[0];
     }
 
-    /** The action of the earliest time, or null in an empty queue. */
+    /** Returns the earliest action, or null if the queue is empty. */
     public @Nullable Runnable first() {
         return actions[0];
     }

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** 64-bit mixing: spreads keys into draws and folds what happened into a hash. The same on every JVM. */
+/** 64-bit hash functions for random streams and trace hashes. The results are the same on every JVM. */
 public final class Mixer {
     /** 2^64 divided by the golden ratio: an odd number whose multiples are evenly spread. */
     static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -13,20 +13,23 @@ public final class Mixer {
 
     private Mixer() {}
 
-    /** A bijection in which every input bit touches every output bit (the finalizer of SplitMix64, Stafford's variant 13). */
+    /**
+     * A bijection in which every input bit affects every output bit (the finalizer of SplitMix64, Stafford's variant
+     * 13).
+     */
     public static long mix(long z) {
         long y = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
         long x = (y ^ (y >>> 27)) * 0x94D049BB133111EBL;
         return x ^ (x >>> 31);
     }
 
-    /** Folds one more value into a rolling hash; the order of the folds matters. */
+    /** Adds a value to a rolling hash. The order of the values matters. */
     public static long fold(long hash, long value) {
         long x = (hash ^ value) * GOLDEN;
         return Long.rotateLeft(x, 29) ^ (x >>> 32);
     }
 
-    /** A hash of the characters of a text, never of its identity. */
+    /** Hashes the characters of a string. The result does not depend on object identity. */
     public static long hash(String text) {
         long hash = text.length();
         for (int i = 0; i < text.length(); i++) {
@@ -39,7 +42,7 @@ public final class Mixer {
         return hash(bytes, 0, bytes.length);
     }
 
-    /** A hash of the {@code length} bytes from {@code offset} on. */
+    /** Hashes {@code length} bytes, starting at {@code offset}. */
     public static long hash(byte[] bytes, int offset, int length) {
         long hash = length;
         int end = offset + length;

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.world;
 
 /**
- * An event that another thread may run than the one that runs the world, see {@link World#runOn}. It does not matter to it which one it is on, and it
- * ends no thread.
+ * An event that may run on a thread other than the world's driver; see {@link World#runOn}. It must not depend on the
+ * current thread, and must not end any thread.
  */
 public interface MovableEvent extends Runnable {
-    /** Whether that is so by now; asked right before the event. */
+    /** Returns whether the event can run on another thread now. Called immediately before the event. */
     boolean canMove();
 }

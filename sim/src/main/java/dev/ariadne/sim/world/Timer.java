@@ -2,7 +2,7 @@ package dev.ariadne.sim.world;
 
 import org.jspecify.annotations.Nullable;
 
-/** An event that can be taken back before it happens. */
+/** A scheduled event that can be cancelled. */
 public final class Timer implements MovableEvent {
     private @Nullable Runnable action;
 
@@ -10,12 +10,12 @@ public final class Timer implements MovableEvent {
         this.action = action;
     }
 
-    /** Takes the event back; without effect once it has happened. */
+    /** Cancels the event. Has no effect if the event has already run. */
     public void cancel() {
         action = null;
     }
 
-    /** True until the event has happened or was cancelled. */
+    /** Returns true until the event has run or has been cancelled. */
     public boolean isPending() {
         return action != null;
     }

@@ -8,16 +8,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered record of a run. A trace always keeps a rolling hash, and a traced run also produces a line of text for each record. Two runs
- * with the same hash did the same things at the same times.
+ * The ordered record of a run. A trace always keeps a rolling hash, and a traced run also produces a line of text for
+ * each record. Two runs with the same hash did the same things at the same times.
  *
- * <p>Records describe what a process or the world did, not how the event queue got there, so refactoring the simulator does not change
- * the hash.
+ * <p>Records describe the actions of processes and the world, not the workings of the event queue, so refactoring the
+ * simulator does not change the hash.
  */
 public final class Trace {
     private final @Nullable Consumer<String> sink;
 
-    /** Keeps every record with its cause; null if the caller did not ask for that. */
+    /** Keeps every record with its cause; null unless the caller requested a chronicle. */
     private final @Nullable Chronicle chronicle;
 
     /** The range of record numbers that are reported, with an exclusive end. */
@@ -93,7 +93,7 @@ public final class Trace {
         return excerpt(every, from, to, false, sink);
     }
 
-    /** @param isDetailed whether it {@linkplain #tellsDetails tells details} */
+    /** @param isDetailed whether the trace {@linkplain #tellsDetails reports details} */
     public static Trace excerpt(int every, long from, long to, boolean isDetailed, Consumer<String> sink) {
         checkArgument(every > 0 && from <= to, "records from %s to %s, checkpoints every %s", from, to, every);
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);

@@ -8,53 +8,54 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world with its own time. It runs one event after the other, ordered by time and then by the order in which they were
- * scheduled, and lets its clock jump from each to the next; nothing happens between events.
+ * A discrete-event simulation with its own clock. It runs events one at a time, ordered by time and then by the order
+ * in which they were scheduled. The clock jumps from each event to the next.
  *
- * <p>All times are nanoseconds since the beginning of the world. What an event throws leaves {@link #runUntil} at once.
+ * <p>All times are nanoseconds since the start of the simulation. An exception from an event propagates out of {@link
+ * #runUntil} immediately.
  */
 public final class World {
-    /** Why a run stopped. */
+    /** The reason for which a run stopped. */
     public enum Stop {
         /** The condition holds. */
         CONDITION,
-        /** The deadline is reached; the clock stands on it. */
+        /** The deadline was reached, and the clock is set to it. */
         TIME,
-        /** The step budget is used up. */
+        /** The step budget is exhausted. */
         STEPS,
     }
 
     private final long seed;
     private final Trace trace;
 
-    /** Keeps what brings about what; null where nobody asks for that. */
+    /** Tracks the cause of each event; null if the trace has no chronicle. */
     private final @Nullable Chronicle chronicle;
 
     private final EventQueue queue = new EventQueue();
     private final List<Runnable> afterEveryEvent = new ArrayList<>();
 
-    /** The time of the current event, or a deadline that was reached. Never goes back. */
+    /** The time of the current event, or the deadline that was reached. It never decreases. */
     private long now;
 
     private long steps;
 
-    // Of the run that is under way.
+    // State of the current run.
 
     private long deadline;
     private long stepsMax;
 
-    /** Ends the run early; null if that is up to code that has to be asked on the thread which runs it. */
+    /** The run's stop condition; null if the condition must be evaluated on the driver thread. */
     private @Nullable BooleanSupplier isOver;
 
-    /** Set when another thread has run events, until the one that called for the run has settled what it was left. */
+    /** Set from the time another thread runs events until the driver has completed the work left for it. */
     private boolean hasMoved;
 
-    /** Whether nothing is left of the event at which it goes on. */
+    /** Whether the event in which the driver resumes is already complete. */
     private boolean isEventOver;
 
     private boolean isMoved;
 
-    /** What the other thread has left to be done. */
+    /** The work that the other thread has left for the driver. */
     private @Nullable Runnable rest;
 
     public World(long seed) {
@@ -75,7 +76,7 @@ public final class World {
         return now;
     }
 
-    /** Events run so far. */
+    /** Returns the number of events that have run. */
     public long steps() {
         return steps;
     }
@@ -85,8 +86,8 @@ public final class World {
     }
 
     /**
-     * A fresh stream of draws for a purpose and an entity. Its n-th draw depends on the seed, the label, the entity and n alone; so
-     * two streams with the same key draw the same, and whoever needs them to differ puts what differs into the key.
+     * Returns a new random stream for a purpose and an entity. Its n-th value depends only on the seed, the label, the
+     * entity and n. Streams with equal keys yield equal values, so independent streams need different keys.
      */
     public Draws draws(String label, long... entity) {
         return Draws.of(seed, label, entity);
@@ -98,15 +99,16 @@ public final class World {
         queue.add(at, chronicle == null ? event : chronicle.scheduled(event));
     }
 
-    /** Schedules what comes of the last record, such as the arrival of a message that was sent. */
+    /** Schedules an event that the latest record causes, such as the arrival of a message that was just sent. */
     public void scheduleOutcome(long at, Runnable event) {
         checkArgument(at >= now, "event at %s lies before now, %s", at, now);
         queue.add(at, chronicle == null ? event : chronicle.outcome(event));
     }
 
     /**
-     * Schedules an event in a lane. Where times are equal, events without a lane happen first, and then one lane after the other. It
-     * is for whoever schedules at moments that must not show, as code does that runs ahead of the world.
+     * Schedules an event in a lane. Among events with equal times, those without a lane run first, followed by each
+     * lane in order. Use lanes when the moment of scheduling must not affect the order, as in code that runs ahead of
+     * the world's clock.
      */
     public void schedule(long at, int lane, Runnable event) {
         checkArgument(at >= now, "event at %s lies before now, %s", at, now);
@@ -121,7 +123,7 @@ public final class World {
         return timer;
     }
 
-    /** An action that waits elsewhere than in the queue of the world, and still knows what brought it about. */
+    /** Wraps an action that is queued outside the world's queue, so that it keeps the current cause. */
     public Runnable following(Runnable event) {
         return chronicle == null ? event : chronicle.following(event);
     }
@@ -137,15 +139,18 @@ public final class World {
     }
 
     /**
-     * Runs until the condition holds (it is asked before the first event and after every one), the deadline has passed with all
-     * events due by then, or {@code maxSteps} events were run.
+     * Runs until the condition holds, all events up to the deadline have run, or {@code maxSteps} events have run. The
+     * condition is evaluated before the first event and after each event.
      */
     public Stop runUntil(BooleanSupplier condition, long deadline, long maxSteps) {
         isOver = null;
         return run(condition, deadline, maxSteps);
     }
 
-    /** As {@link #runUntil}, for a condition that may be asked on any thread, so that others can {@linkplain #runOn run on}. */
+    /**
+     * Like {@link #runUntil}, but any thread may evaluate the condition, so other threads can {@linkplain #runOn run
+     * events}.
+     */
     public Stop runAnywhereUntil(BooleanSupplier condition, long deadline, long maxSteps) {
         isOver = condition;
         return run(condition, deadline, maxSteps);
@@ -171,7 +176,7 @@ public final class World {
         }
     }
 
-    /** A cancelled event is none: it moves no clock and asks for no check. */
+    /** Discards cancelled events, which neither advance the clock nor trigger checks. */
     private void dropCancelled() {
         while (queue.first() instanceof Timer timer && !timer.isPending()) {
             queue.removeFirst();
@@ -190,19 +195,19 @@ public final class World {
         }
     }
 
-    // Other threads.
+    // Running events on other threads.
 
-    /** Whether events may run on another thread than the one that called for the run. */
+    /** Returns whether events may run on a thread other than the driver, which is the thread that started the run. */
     public boolean canRunOn() {
         return isOver != null && afterEveryEvent.isEmpty();
     }
 
     /**
-     * Runs the world on from another thread, while the one that called for the run waits inside of the current event. That event is over
-     * with this call. Events happen as they would otherwise, until the run ends, one comes that {@linkplain MovableEvent cannot move}, or
-     * one calls for a break at its end.
+     * Continues the run on another thread while the driver waits inside the current event. This call completes that
+     * event. Events then run as usual until the run ends, the next event {@linkplain MovableEvent cannot move}, or
+     * {@code isBreak} returns true after an event.
      *
-     * @return whether there is a break; if not, the first thread has to go on
+     * @return whether {@code isBreak} stopped the loop; if not, the driver must resume
      */
     public boolean runOn(BooleanSupplier isBreak) {
         hasMoved = true;
@@ -239,7 +244,7 @@ public final class World {
                 && !isOver.getAsBoolean();
     }
 
-    /** Does the last of an event, on the thread that called for the run. */
+    /** Runs the final part of an event on the driver thread. */
     public void finish(Runnable last) {
         if (isMoved) {
             rest = last;
@@ -248,7 +253,7 @@ public final class World {
         }
     }
 
-    /** Does what another thread has left to be done. Returns whether the event is over. */
+    /** Completes the work that another thread has left for the driver. Returns whether the event is complete. */
     private boolean isSettled() {
         hasMoved = false;
         Runnable left = rest;

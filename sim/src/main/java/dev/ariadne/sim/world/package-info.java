@@ -1,9 +1,8 @@
 /**
- * The world a simulation runs in: virtual time, one queue of events, chance as a pure function of a key, and a trace of what
- * happened. Everything else in this library is built from these four.
+ * The foundation of the simulator: virtual time, one event queue, keyed random streams and a trace.
  *
- * <p>One thread runs a world. Nothing here, or built on it, asks for the time of day, another thread, or a shared source of
- * chance, so that a seed repeats itself on any machine.
+ * <p>One thread at a time runs a world. Neither this package nor code built on it uses the real clock, concurrency or a
+ * shared random generator, so a seed gives the same run on every computer.
  */
 @NullMarked
 package dev.ariadne.sim.world;

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code java.io} on the files of this computer against {@link IoFiles}: the same answers and the same exceptions. */
+/** Checks that {@link IoFiles} gives the same results and exceptions as {@code java.io} on real files. */
 class IoFilesTest {
     private static final List<String> NAMES = List.of("a", "b", "c", "a/x", "a/y", "b/x", "b/../a", ".", "a/..");
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same calls on the provider of a machine and on the real one of this computer: the same answers and the same exceptions. */
+/** Checks that a machine's file system provider gives the same results and exceptions as the real provider. */
 class SameAsRealTest {
     private static final FileSystemProvider REAL = FileSystems.getDefault().provider();
     private static final List<String> NAMES =
@@ -45,18 +45,18 @@ class SameAsRealTest {
 
     private static final List<AccessMode> MODES = List.of(AccessMode.READ, AccessMode.WRITE, AccessMode.EXECUTE);
 
-    /** A call, to be made on both. */
+    /** A call that is made on both providers. */
     private interface Call {
         Object on(Side side) throws IOException;
     }
 
-    /** One of the two, with what is open there. */
+    /** One of the two providers, with its open files. */
     private static final class Side {
         final FileSystemProvider provider;
         final SimFiles files;
         final List<FileChannel> channels = new ArrayList<>();
 
-        /** @param files null for the real one */
+        /** @param files null for the real provider */
         Side(SimFiles files) {
             this.files = files;
             provider = files == null ? REAL : new SimFileSystemProvider(files, REAL);
@@ -81,7 +81,7 @@ class SameAsRealTest {
     }
 
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_21) // later ones refuse some calls for another reason if there are several
+    @EnabledForJreRange(max = JRE.JAVA_21) // if a call is invalid for several reasons, later JDKs may report a different one
     void the_same_calls_have_the_same_results(@TempDir Path directory) throws IOException {
         for (int seed = 1; seed <= 100; seed++) {
             Path home = Files.createDirectories(directory.resolve(seed + "/links/may/lead/out/of/home"));

@@ -30,7 +30,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Files of a machine, which may lose power. */
+/** Tests a machine's files, including their state after a power loss. */
 class SimFilesTest {
     private static final Path F = Path.of("f");
 
@@ -50,7 +50,7 @@ class SimFilesTest {
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
     }
 
-    /** What a thread does: the call, and then it waits. */
+    /** Runs the call and then waits for the disk, as a simulated thread does. */
     private <T> T call(IoCall<T> call) throws IOException {
         cursor.open(world.now(), world.now());
         try {
@@ -77,7 +77,7 @@ class SimFilesTest {
     }
 
     @Test
-    void a_synced_file_is_there_after_a_power_failure_and_so_is_its_directory() throws IOException {
+    void synced_file_and_its_directory_survive_a_power_loss() throws IOException {
         provider.createDirectory(Path.of("data"));
         write(Path.of("/srv/app/data/f"), "x", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         losePower();
@@ -85,7 +85,7 @@ class SimFilesTest {
     }
 
     @Test
-    void a_crash_in_a_move_that_replaces_may_leave_nothing_at_its_place() throws IOException {
+    void crash_during_a_replacing_move_may_leave_no_target_file() throws IOException {
         write(F, "old", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         write(Path.of("new"), "new", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         long start = world.now();
@@ -102,7 +102,7 @@ class SimFilesTest {
     }
 
     @Test
-    void a_stream_and_its_channel_share_their_position_and_their_end() throws IOException {
+    void stream_and_its_channel_share_their_position_and_close_together() throws IOException {
         IoFiles io = new IoFiles(files);
         OpenFile out = io.output("f", false);
         out.write(new byte[10], 0, 10);
@@ -118,7 +118,7 @@ class SimFilesTest {
     }
 
     @Test
-    void streams_write_all_where_the_disk_takes_a_part() throws IOException {
+    void streams_complete_short_writes() throws IOException {
         disk.faults().shorten(DiskCall.WRITE, 0, Long.MAX_VALUE, 3, false);
         OpenFile out = new IoFiles(files).output("f", false);
         out.write("0123456789".getBytes(StandardCharsets.US_ASCII), 0, 10);
@@ -126,7 +126,7 @@ class SimFilesTest {
     }
 
     @Test
-    void a_full_disk_says_so_as_linux_does() throws IOException {
+    void full_disk_gives_the_linux_error_message() throws IOException {
         write(F, "x", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         disk.faults().fill(0, Long.MAX_VALUE, 0);
         assertThatIOException()
@@ -136,7 +136,7 @@ class SimFilesTest {
     }
 
     @Test
-    void who_is_interrupted_finds_the_channel_closed() throws IOException {
+    void interrupt_closes_the_channel() throws IOException {
         FileChannel channel = provider.newFileChannel(F, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
         Thread.currentThread().interrupt();
         assertThatExceptionOfType(ClosedByInterruptException.class)
@@ -146,7 +146,7 @@ class SimFilesTest {
     }
 
     @Test
-    void what_is_mapped_is_safe_once_it_is_forced() throws IOException {
+    void mapped_data_is_durable_after_force() throws IOException {
         FileChannel channel = provider.newFileChannel(
                 F, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         MappedByteBuffer map = channel.map(MapMode.READ_WRITE, 0, 10_000);
@@ -159,7 +159,7 @@ class SimFilesTest {
     }
 
     @Test
-    void a_program_cannot_lock_twice_what_it_has_locked() throws IOException {
+    void overlapping_locks_are_rejected() throws IOException {
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileChannel first = provider.newFileChannel(F, options);
         FileChannel second = provider.newFileChannel(F, options);
@@ -170,7 +170,7 @@ class SimFilesTest {
     }
 
     @Test
-    void what_is_outside_may_be_read_and_not_changed() throws IOException {
+    void real_files_are_read_only() throws IOException {
         Path real = Path.of("/proc/version");
         assertThat(read(real)).contains("Linux");
         provider.copy(real, F);
@@ -185,7 +185,7 @@ class SimFilesTest {
         Path first = files.createTemporaryFile(directory, "a", ".tmp");
         Path second = files.createTemporaryFile(directory, "a", ".tmp");
         assertThat(first.toString()).matches("/tmp/a\\d+\\.tmp").isNotEqualTo(second.toString());
-        boot(); // draws the same names again
+        boot(); // generates the same names again
         assertThat(files.createTemporaryFile(directory, "a", ".tmp")).isNotIn(first, second);
     }
 

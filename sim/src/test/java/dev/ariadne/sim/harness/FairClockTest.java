@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FairClockTest {
     @Test
-    void who_computes_is_given_processor_time_and_who_waits_real_time() {
+    void computation_is_charged_processor_time_and_waiting_is_charged_real_time() {
         assertThat(FairClock.counted(1_000, 2_000)).as("on two processors").isEqualTo(1_000);
         assertThat(FairClock.counted(1_000, 100))
                 .as("beside ten others on each processor")

@@ -10,14 +10,14 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What whoever writes a first simulation comes upon. */
+/** Tests situations that users meet in their first simulation. */
 class FirstStepsTest {
     private static Sim play(long seed, Simulation simulation) {
         return Sim.play(simulation, seed, Budget.USUAL, new Trace());
     }
 
     @Test
-    void faults_are_drawn_from_now_on() {
+    void random_faults_start_at_the_current_time() {
         for (long seed = 1; seed <= 100; seed++) {
             Sim sim = play(seed, run -> {
                 run.start(1, host -> (from, message) -> {});
@@ -32,7 +32,7 @@ class FirstStepsTest {
     }
 
     @Test
-    void limits_that_are_over_already_are_refused_with_both_times() {
+    void expired_fault_window_is_rejected_with_both_times() {
         Violation violation = play(1, run -> {
                     run.start(1, host -> (from, message) -> {});
                     run.runFor(Duration.ofSeconds(5));
@@ -46,7 +46,7 @@ class FirstStepsTest {
     }
 
     @Test
-    void a_disk_on_the_event_loop_says_where_it_belongs() {
+    void disk_call_on_the_event_loop_is_rejected_with_a_remedy() {
         Violation violation = play(1, run -> {
                     run.start(1, host -> {
                         host.after(1_000, () -> {
@@ -66,7 +66,7 @@ class FirstStepsTest {
     }
 
     @Test
-    void the_innermost_cause_is_told_with_what_was_thrown() {
+    void report_includes_the_exception_and_its_innermost_cause() {
         Violation violation = play(1, run -> {
                     throw new IllegalStateException("wrapped", new IOException("the disk is on fire"));
                 })

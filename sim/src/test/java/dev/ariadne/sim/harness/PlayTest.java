@@ -30,7 +30,7 @@ class PlayTest {
     }
 
     @Test
-    void time_passes_and_processes_live_in_it() {
+    void processes_run_as_simulated_time_passes() {
         List<Long> ticks = new ArrayList<>();
         Sim played = play(sim -> {
             sim.start(1, host -> ticking(host, () -> ticks.add(sim.world().now())));
@@ -42,7 +42,7 @@ class PlayTest {
     }
 
     @Test
-    void a_run_ends_at_the_first_statement_that_does_not_hold_and_leaves_the_simulation() {
+    void first_failed_check_ends_the_run_and_exits_the_simulation() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
             sim.start(
@@ -61,7 +61,7 @@ class PlayTest {
     }
 
     @Test
-    void between_runs_a_statement_that_does_not_hold_is_left_at_once() {
+    void failed_check_between_runs_exits_the_simulation_immediately() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
             sim.always("at once", false, () -> "now");
@@ -72,7 +72,7 @@ class PlayTest {
     }
 
     @Test
-    void what_a_process_does_not_catch_is_a_violation() {
+    void uncaught_exception_in_a_process_is_a_violation() {
         IllegalStateException thrown = new IllegalStateException("oops");
         Sim played = play(sim -> {
             sim.start(
@@ -88,7 +88,7 @@ class PlayTest {
     }
 
     @Test
-    void a_process_may_halt_and_under_faults_fail_to_boot_over_its_disk() {
+    void process_may_halt_and_may_fail_to_boot_during_disk_faults() {
         assertThat(play(sim -> {
                             sim.start(
                                     1,
@@ -105,7 +105,7 @@ class PlayTest {
     }
 
     @Test
-    void once_healed_a_boot_that_fails_over_its_disk_is_a_violation() {
+    void disk_error_during_boot_is_a_violation_after_healing() {
         Sim played = play(sim -> {
             sim.heal();
             sim.start(2, host -> {
@@ -128,7 +128,7 @@ class PlayTest {
     }
 
     @Test
-    void what_the_simulation_itself_throws_is_a_violation() {
+    void exception_from_the_simulation_itself_is_a_violation() {
         AssertionError thrown = new AssertionError("expected more");
         Sim played = play(sim -> {
             sim.runFor(Duration.ofSeconds(1));
@@ -139,7 +139,7 @@ class PlayTest {
     }
 
     @Test
-    void a_run_goes_past_what_is_known() {
+    void run_continues_after_a_known_violation() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
             sim.ignoreViolation("a hole");
@@ -154,7 +154,7 @@ class PlayTest {
     }
 
     @Test
-    void a_run_that_fails_over_something_known_ends_without_a_violation() {
+    void run_that_ends_with_a_known_failure_reports_no_violation() {
         List<String> after = new ArrayList<>();
         Sim played = play(sim -> {
             sim.ignoreViolation("a hole");
@@ -191,7 +191,7 @@ class PlayTest {
     }
 
     @Test
-    void a_run_until_something_says_whether_it_came_to_that() {
+    void run_until_returns_whether_the_condition_was_met() {
         List<Boolean> came = new ArrayList<>();
         Sim played = play(sim -> {
             came.add(sim.runUntil(() -> sim.world().steps() > 2, Duration.ofSeconds(1)));
@@ -203,7 +203,7 @@ class PlayTest {
     }
 
     @Test
-    void faults_are_drawn_for_the_processes_there_are_and_shown_with_what_was_picked() {
+    void random_faults_target_existing_processes_and_are_reported_with_the_picked_values() {
         Sim played = play(sim -> {
             long nodes = sim.pick("nodes", 3, 5);
             assertThat(nodes).isBetween(3L, 5L).isEqualTo(sim.pick("nodes", 3, 5));
@@ -226,7 +226,7 @@ class PlayTest {
     }
 
     @Test
-    void a_network_can_be_asked_to_keep_order_and_repeat_nothing() {
+    void network_can_be_configured_not_to_reorder_or_duplicate() {
         int lost = 0;
         for (long seed = 0; seed < 50; seed++) {
             List<Integer> received = new ArrayList<>();
@@ -255,7 +255,7 @@ class PlayTest {
     }
 
     @Test
-    void a_plan_from_elsewhere_is_shown_and_not_carried_out() {
+    void external_plan_is_reported_but_not_executed() {
         Plan plan = new Plan("other", 7, new TreeMap<>(), List.of(new TimedFault(5, new Fault.Restart(1))), List.of());
         Sim played = play(sim -> {
             sim.planned(plan);
@@ -290,7 +290,7 @@ class PlayTest {
     }
 
     @Test
-    void notes_are_part_of_the_story_and_attachments_are_kept_for_later() {
+    void notes_appear_in_the_trace_and_attachments_are_kept() {
         List<String> story = new ArrayList<>();
         Sim played = Sim.play(
                 sim -> {
@@ -307,7 +307,7 @@ class PlayTest {
     }
 
     @Test
-    void what_is_reached_is_known_afterwards() {
+    void reached_checks_are_available_after_the_run() {
         Sim played = play(sim -> {
             sim.declare("far away");
             sim.sometimes("near", true);
@@ -316,7 +316,7 @@ class PlayTest {
         assertThat(played.checks().reached()).isEqualTo(Map.of("far away", 0L, "near", 1L, "true", 1L));
     }
 
-    /** Does something every ten milliseconds. */
+    /** Runs an action every ten milliseconds. */
     static Booted ticking(Host host, Runnable action) {
         Runnable tick = new Runnable() {
             @Override

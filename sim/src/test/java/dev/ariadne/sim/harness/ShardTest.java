@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ShardTest {
     @Property
-    void shards_run_every_seed_once_and_have_alike_many(
+    void shards_are_balanced_and_run_every_seed_once(
             @ForAll @LongRange(max = 1L << 62) long seeds, @ForAll @IntRange(min = 1, max = 1_000) int count) {
         long next = 0;
         for (int index = 1; index <= count; index++) {
@@ -25,7 +25,7 @@ class ShardTest {
     }
 
     @Test
-    void a_job_scheduler_says_which_shard_this_is() {
+    void shard_index_is_read_from_the_job_scheduler() {
         assertThat(Shard.of(Map.of())).isEqualTo(Shard.ALL);
         assertThat(Shard.of(Map.of("SIM_SHARD", "3/8"))).isEqualTo(new Shard(3, 8));
         assertThat(Shard.of(Map.of(
@@ -42,7 +42,7 @@ class ShardTest {
     }
 
     @Test
-    void what_is_missing_or_wrong_is_named() {
+    void error_names_the_missing_or_invalid_shard_setting() {
         assertThatThrownBy(() -> Shard.of(Map.of("JOB_COMPLETION_INDEX", "2")))
                 .hasMessage(
                         "this is a part of a job, but SIM_SHARDS is missing; set SIM_SHARD=3/8, or 1/1 to run all seeds");

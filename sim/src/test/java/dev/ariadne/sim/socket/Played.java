@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a run of machines.
+ * The result of a run with machines.
  *
- * @param printed what each line of standard output says, behind the number of its machine
+ * @param printed the lines of standard output, each prefixed with its machine's number
  */
 record Played(List<String> printed, String hash, @Nullable Violation violation) {
     private static final Pattern LINE = Pattern.compile("\\S+ ms  out +(\\d+) +(.*)");
 
-    /** A simulation that sees what was printed so far. */
+    /** A simulation that can read the lines printed so far. */
     interface Script {
         void run(Sim sim, List<String> printed) throws Exception;
     }

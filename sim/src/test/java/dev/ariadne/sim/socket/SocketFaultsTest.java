@@ -29,7 +29,7 @@ class SocketFaultsTest {
         sim.machine("client").main("programs." + client, "server", "7", "" + count);
     }
 
-    /** The clients compare every byte, and stop where one is wrong. */
+    /** The clients compare every byte, and stop at the first mismatch. */
     @ParameterizedTest
     @CsvSource({
         "EchoServer, EchoClient, 400",
@@ -37,13 +37,13 @@ class SocketFaultsTest {
         "SumServer, SumClient, 30",
         "DatagramServer, DatagramClient, 400"
     })
-    void what_arrives_under_faults_was_sent_in_that_order(String server, String client, int count) {
+    void data_arrives_intact_and_in_order_under_faults(String server, String client, int count) {
         for (long seed = 1; seed <= 4; seed++) {
             Played played = play(server, client, count, seed);
             assertThat(played.violation()).isNull();
             assertThat(played.printed()).as("seed %s", seed).contains("2 all " + count);
             if (seed == 1) {
-                continue; // what the JDK initialises first comes in the order of the first run
+                continue; // the JDK's one-time initialization affects the order in the first run
             }
             assertThat(play(server, client, count, seed)).isEqualTo(played);
         }
@@ -61,7 +61,7 @@ class SocketFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UrlClient", "WebClient"})
-    void what_the_jdk_has_for_http_works_under_faults(String client) {
+    void jdk_http_client_and_server_work_under_faults(String client) {
         for (long seed = 1; seed <= 4; seed++) {
             Played played = browse(client, seed);
             assertThat(played.violation()).isNull();
@@ -84,7 +84,7 @@ class SocketFaultsTest {
     }
 
     @Test
-    void a_process_that_is_killed_leaves_ends_and_refusals_behind() {
+    void killed_process_closes_its_connections_and_refuses_new_ones() {
         List<String> printed = whenServer(Crash.PROCESS_KILL);
         assertThat(printed).anyMatch(line -> line.matches("2 (closed after|after) \\d+.*"));
         assertThat(printed).anyMatch(line -> line.endsWith("java.net.ConnectException: Connection refused"));
@@ -92,14 +92,14 @@ class SocketFaultsTest {
     }
 
     @Test
-    void a_machine_without_power_leaves_silence_behind() {
+    void machine_without_power_does_not_respond() {
         List<String> printed = whenServer(Crash.POWER_FAILURE);
         assertThat(printed).anyMatch(line -> line.endsWith("java.net.SocketTimeoutException: Read timed out"));
         assertThat(printed).anyMatch(line -> line.endsWith("java.net.SocketTimeoutException: Connect timed out"));
         assertThat(printed).noneMatch(line -> line.contains("refused"));
     }
 
-    /** What the client prints while the server is down for a while. */
+    /** Returns the client's output for a run in which the server is temporarily down. */
     private static List<String> whenServer(Crash crash) {
         Played played = Played.of(3, sim -> {
             start(sim, "EchoServer", "EchoClient", 200);
@@ -115,7 +115,7 @@ class SocketFaultsTest {
     }
 
     @Test
-    void what_was_written_before_the_exit_arrives() {
+    void data_written_before_exit_is_delivered() {
         Played played = Played.of(3, sim -> {
             sim.machine("server").main("programs.SumServer", "7");
             sim.machine("client").main("programs.LastWords", "server", "7");

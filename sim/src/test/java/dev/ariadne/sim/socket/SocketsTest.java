@@ -32,7 +32,7 @@ class SocketsTest {
                 AsynchronousCases.class,
                 AddressCases.class
             })
-    void a_program_finds_what_it_finds_on_a_real_network(Class<?> program) throws Exception {
+    void program_behaves_as_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
             sim.machine("one").main(program.getName());
             sim.runFor(Duration.ofSeconds(30));
@@ -41,7 +41,7 @@ class SocketsTest {
         assertThat(played.printed()).isEqualTo(real(program));
     }
 
-    /** What a program prints in a JVM of its own. */
+    /** Returns the output of a program in a separate, real JVM. */
     private static List<String> real(Class<?> program) throws IOException, InterruptedException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Process process = new ProcessBuilder(
@@ -62,7 +62,7 @@ class SocketsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {EchoServer.class, SelectorServer.class})
-    void programs_talk_through_sockets_and_do_it_the_same_again(Class<?> server) {
+    void programs_communicate_through_sockets_deterministically(Class<?> server) {
         talk(server, 7);
         Played first = talk(server, 7);
         talk(server, 8);
@@ -81,7 +81,7 @@ class SocketsTest {
 
     @ParameterizedTest
     @CsvSource("inherited, java.lang.System.inheritedChannel")
-    void a_call_that_would_leave_the_network_ends_the_run(String way, String call) {
+    void call_that_would_escape_the_simulated_network_ends_the_run(String way, String call) {
         Played played = Played.of(7, sim -> {
             sim.machine("one").main(WaysOut.class.getName(), way);
             sim.runFor(Duration.ofSeconds(1));
