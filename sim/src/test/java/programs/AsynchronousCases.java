@@ -17,13 +17,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** What asynchronous channels do, between two ends in one process. */
+/** Prints how asynchronous channels behave, with both ends in one process. */
 public final class AsynchronousCases {
     private static final SocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private AsynchronousCases() {}
 
-    /** What a future gives, or fails with. */
+    /** Returns a future's result or its failure. */
     private static Object outcome(Future<?> future) throws Exception {
         try {
             return future.get();

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 
-/** An ordinary program with threads, which prints what it finds. */
+/** An ordinary multithreaded program that prints its observations. */
 public final class Basics {
     private static final List<String> ORDER = new ArrayList<>();
     private static int counter;

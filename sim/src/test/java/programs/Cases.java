@@ -2,7 +2,7 @@ package programs;
 
 import java.util.concurrent.Callable;
 
-/** Prints what comes of calls, one line each. */
+/** Prints the outcome of each call on one line. */
 final class Cases {
     private Cases() {}
 

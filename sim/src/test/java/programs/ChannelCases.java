@@ -17,7 +17,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What channels and selectors do where something is wrong or happens at the same time, between two ends in one process. */
+/** Prints how channels and selectors handle errors and concurrent calls, with both ends in one process. */
 public final class ChannelCases {
     private static final SocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Leaves behind all that a program can that is killed: threads, pools, timers, static state. */
+/** Creates everything that a killed program could leak: threads, pools, timers and static state. */
 public final class Churn {
     private static final Map<Long, byte[]> KEPT = new ConcurrentHashMap<>();
     private static final ThreadLocal<byte[]> LOCAL = ThreadLocal.withInitial(() -> new byte[100_000]);

@@ -40,7 +40,7 @@ class ClassLoadingTest {
     }
 
     @Test
-    void a_program_cannot_tell_that_its_classes_are_rewritten_or_reused() throws Exception {
+    void class_rewriting_and_reuse_are_invisible_to_the_program() throws Exception {
         List<String> expected = new ArrayList<>(ThreadsTest.real(ClassCases.class));
         expected.addAll(List.copyOf(expected));
         List<String> printed = new ArrayList<>();

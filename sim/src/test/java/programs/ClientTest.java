@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A test that hands machines code of its own. */
+/** Runs the test's own code on machines. */
 class ClientTest {
     private static int started;
     private final List<String> seen = new ArrayList<>();

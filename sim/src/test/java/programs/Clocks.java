@@ -1,6 +1,6 @@
 package programs;
 
-/** Prints every second how far both clocks have come since it began, in milliseconds. */
+/** Prints the elapsed milliseconds on both clocks once a second. */
 public final class Clocks {
     private Clocks() {}
 

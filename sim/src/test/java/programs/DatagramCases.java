@@ -13,8 +13,8 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
-/** What datagrams do between sockets of one process. */
-@SuppressWarnings("try") // closing early is what some of the cases are about
+/** Prints how datagrams behave between the sockets of one process. */
+@SuppressWarnings("try") // some cases test early closing
 public final class DatagramCases {
     private static final SocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 

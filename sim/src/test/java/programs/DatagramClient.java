@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** Sends numbers to a server that sends them back, each until it is there. */
+/** Sends numbers to an echo server, and repeats each one until it is echoed. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 public final class DatagramClient {
     private DatagramClient() {}

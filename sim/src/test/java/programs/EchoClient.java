@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Sends numbers to a server that answers with the same, and begins anew wherever that fails. */
+/** Sends numbers to an echo server, and reconnects after any failure. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 public final class EchoClient {
     private EchoClient() {}

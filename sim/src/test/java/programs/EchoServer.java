@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Answers each line with the same one, with a thread for each connection. */
+/** Echoes each line, with one thread per connection. */
 public final class EchoServer {
     private EchoServer() {}
 

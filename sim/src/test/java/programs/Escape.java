@@ -3,7 +3,7 @@ package programs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
-/** Tries to get out of the machine in one way, and says what came of it. */
+/** Attempts one kind of simulation escape, and prints the outcome. */
 public final class Escape {
     private Escape() {}
 

@@ -5,7 +5,7 @@ import java.security.Security;
 import java.util.Locale;
 import java.util.TimeZone;
 
-/** Prints settings that a JVM has once for all of its threads, and changes them. */
+/** Prints the JVM's global settings, and changes them. */
 public final class Everywhere {
     private Everywhere() {}
 

@@ -18,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
-/** An ordinary program that uses files in every way there is. */
+/** An ordinary program that uses all file APIs. */
 public final class FileUser {
     private FileUser() {}
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Prints the order that objects have in a hash table after somebody else may have asked for their identity hash. */
+/** Prints the hash table order of objects whose identity hashes other code may already have requested. */
 public final class Hashes {
     private static final AtomicInteger COUNT = new AtomicInteger();
 

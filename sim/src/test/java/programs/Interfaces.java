@@ -7,7 +7,7 @@ import java.util.List;
 public final class Interfaces {
     private Interfaces() {}
 
-    /** What is begun when somebody first looks. */
+    /** Its fields are initialized on first access. */
     interface Kept {
         List<String> LINES = begin("lines");
         int NUMBER = LINES.size() + 41;

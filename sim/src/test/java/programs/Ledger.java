@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps the numbers that it is sent in a file, and acknowledges each: after it is on the disk, or too early. */
+/** Stores the numbers that it receives in a file, and acknowledges each either after the sync or too early. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 final class Ledger {
     private Ledger() {}
@@ -44,7 +44,7 @@ final class Ledger {
         }
     }
 
-    /** Sends a number to be kept, up to 127, or 0 to ask how many are. Returns the answer; −1 if there is none. */
+    /** Sends a number up to 127 to store, or 0 to query the count. Returns the response, or -1 without one. */
     static int send(String server, int number) {
         try (Socket socket = new Socket(server, 80)) {
             socket.setSoTimeout(1_000);

@@ -143,7 +143,7 @@ class LinuxFilesTest {
     }
 
     @SimTest(seeds = 3)
-    void an_asynchronous_channel_reads_what_it_wrote(Sim sim) {
+    void an_asynchronous_channel_reads_back_its_writes(Sim sim) {
         run(sim, sim.machine("one"), () -> {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
                 assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get())

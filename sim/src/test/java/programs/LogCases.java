@@ -5,13 +5,13 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Logs with {@code java.util.logging}, which the JDK has once for all. */
+/** Logs with {@code java.util.logging}, whose state is global to the JVM. */
 public final class LogCases {
     private static final Logger LOGGER = Logger.getLogger(LogCases.class.getName());
 
     private LogCases() {}
 
-    /** @param arguments the level below which nothing is told */
+    /** @param arguments the lowest level that is logged */
     public static void main(String[] arguments) {
         LOGGER.setLevel(Level.parse(arguments[0]));
         LOGGER.addHandler(new Handler() {

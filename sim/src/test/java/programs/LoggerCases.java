@@ -4,11 +4,11 @@ import java.util.logging.Logger;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.LoggerFactory;
 
-/** Logs a line as programs do that have settled nothing. */
+/** Logs a line without any logging configuration. */
 public final class LoggerCases {
     private LoggerCases() {}
 
-    /** @param arguments with which library */
+    /** @param arguments the logging library to use */
     public static void main(String[] arguments) throws InterruptedException {
         Thread.sleep(1_234);
         switch (arguments[0]) {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What programs log stands in the trace with their machine and its time. */
+/** Checks that log lines appear in the trace with their machine and its time. */
 class LoggersTest {
     @ParameterizedTest
     @CsvSource(
@@ -21,7 +21,7 @@ class LoggersTest {
                 "slf4j and logback | 00:00:01.234 [main] INFO notes | kept 3",
                 "log4j | 2026-01-01T00:00:01.234 | ERROR kept 3"
             })
-    void a_line_tells_machine_and_virtual_time(String library, String time, String text) {
+    void log_line_shows_the_machine_and_the_virtual_time(String library, String time, String text) {
         List<String> lines = new ArrayList<>();
         Sim sim = Sim.play(
                 played -> {

@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 class MappedFileTest {
-    /** The page cache has it, and outlives the process. */
+    /** The stores are in the page cache, which outlives the process. */
     @SimTest(seeds = 1)
-    void what_was_put_into_a_mapping_outlives_a_kill(Sim sim) {
+    void stores_to_a_mapping_survive_a_kill(Sim sim) {
         Machine machine = sim.machine("one");
         machine.write("/data", "old");
         machine.run(MappedFileTest::put);

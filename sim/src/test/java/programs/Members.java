@@ -4,11 +4,11 @@ import java.lang.reflect.Executable;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Prints in which order reflection lists methods and constructors, as libraries meet them that look for one or call them all. */
+/** Prints the order in which reflection lists methods and constructors, on which some libraries depend. */
 public final class Members {
     private Members() {}
 
-    /** With names that the JVM has met at different times. */
+    /** Its members have names that the JVM first encountered at different times. */
     public static final class Listed {
         public Listed(String text) {}
 

@@ -4,13 +4,13 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Links calls of ever new types, all of which lie in one bin of the table that the JVM keeps of them. */
+/** Links calls with many new method types, which all fall into one bin of the JVM's table of method types. */
 public final class MethodTypes {
     private static final Class<?>[] CLASSES = {
         boolean.class, byte.class, short.class, char.class, int.class, long.class, float.class, double.class
     };
     private static final int PARAMETERS = 7;
-    private static final int BINS = 1 << 12; // of a table that is no larger
+    private static final int BINS = 1 << 12; // assumes that the table is no larger
 
     private MethodTypes() {}
 

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 
-/** Fails in the way that its argument names, or prints what it sees of its process. */
+/** Fails in the way that its argument names, or prints its view of its process. */
 @SuppressWarnings("FutureReturnValueIgnored") // that is the mistake under test
 public final class Mishaps {
     private Mishaps() {}

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Vector;
 import java.util.stream.IntStream;
 
-/** Threads meet in classes of the JDK that lock themselves, most of which every JVM has loaded before anybody could change them. */
-@SuppressWarnings({"JdkObsolete", "ThreadPriorityCheck"}) // they are what is tried
+/** Makes threads contend in synchronized JDK classes, most of which are loaded before the agent starts. */
+@SuppressWarnings({"JdkObsolete", "ThreadPriorityCheck"}) // these APIs are under test
 public final class MonitorCases {
     private static final int THREADS = 3;
     private static final int TIMES = 10;
@@ -46,7 +46,7 @@ public final class MonitorCases {
         void run() throws IOException;
     }
 
-    /** Some threads take the same step again and again. */
+    /** Runs the same step repeatedly on several threads. */
     private static void together(Step step) throws InterruptedException {
         List<Thread> threads = IntStream.range(0, THREADS)
                 .mapToObj(i -> new Thread(() -> {
@@ -65,7 +65,7 @@ public final class MonitorCases {
         }
     }
 
-    /** Threads that are soon done with a monitor, for which all of them had to wait. */
+    /** Runs threads that all have to wait for a monitor, and then hold it only briefly. */
     private static int behind() throws InterruptedException {
         StringBuffer text = new StringBuffer();
         Thread slow = new Thread(() -> text.append(new Slow()));
@@ -84,7 +84,7 @@ public final class MonitorCases {
         }
     }
 
-    /** Takes its time over whatever the JDK asks it while it holds a monitor. */
+    /** Responds slowly to the calls that the JDK makes while it holds a monitor. */
     private static final class Slow {
         @Override
         public String toString() {
@@ -141,7 +141,7 @@ public final class MonitorCases {
         return sum;
     }
 
-    /** Whether a collection stays as it is while the program holds its monitor. */
+    /** Returns whether a collection stays unchanged while the program holds its monitor. */
     private static boolean isLocked(Collection<Integer> shared) throws InterruptedException {
         Thread other = new Thread(() -> IntStream.range(0, 300).forEach(i -> {
             shared.add(i);

@@ -1,6 +1,6 @@
 package programs;
 
-/** A buffer with one place, for several producers and consumers, and what is often wrong with it. */
+/** A one-slot buffer for several producers and consumers, with optional common bugs. */
 final class OnePlace {
     private final boolean looksAgain;
     private final boolean wakesAll;
@@ -11,7 +11,7 @@ final class OnePlace {
         this.wakesAll = wakesAll;
     }
 
-    /** @param arguments "if" to look once before going on, "notify" to wake one thread, which may be the wrong one */
+    /** @param arguments "if" to check the condition only once, "notify" to wake one thread, possibly the wrong one */
     public static void main(String... arguments) throws InterruptedException {
         String bug = arguments.length == 0 ? "" : arguments[0];
         OnePlace buffer = new OnePlace(!bug.equals("if"), !bug.equals("notify"));

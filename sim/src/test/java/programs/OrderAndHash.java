@@ -1,6 +1,6 @@
 package programs;
 
-/** Prints in which order it meets the system properties, and the hash of a class that the JVM has asked for it before. */
+/** Prints the iteration order of the system properties, and a class's hash that the JVM has already assigned. */
 public final class OrderAndHash {
     private OrderAndHash() {}
 

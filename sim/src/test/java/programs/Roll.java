@@ -11,12 +11,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Calls the roll to whoever connects. The order of a {@link HashMap} whose keys have no hash of their own ends up in the message. */
+/** Sends a member list to each client. The message exposes the order of a {@link HashMap} with identity keys. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 final class Roll {
     private Roll() {}
 
-    /** A key that is equal to itself alone. */
+    /** A key with identity equality. */
     private static final class Member {}
 
     /** @param arguments "linked" for a map that keeps the order */

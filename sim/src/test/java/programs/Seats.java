@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Gives away one seat to the first who asks, and two threads ask. Looking and taking are not one step. */
+/** Two threads compete for one seat. Checking and taking the seat are not atomic. */
 final class Seats {
     private final Map<String, String> owners;
     private int given;
@@ -13,7 +13,7 @@ final class Seats {
         this.owners = owners;
     }
 
-    /** @param arguments "map" for a concurrent one, "fields" for nothing that threads should share, "right" for one step */
+    /** @param arguments "map" for a concurrent map, "fields" for plain fields, "right" for an atomic step */
     public static void main(String... arguments) throws InterruptedException {
         String how = arguments[0];
         Seats seats = new Seats(how.equals("fields") ? new HashMap<>() : new ConcurrentHashMap<>());

@@ -9,7 +9,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Iterator;
 
-/** Answers with the same bytes, all connections on one thread. */
+/** Echoes all bytes, and serves all connections on one thread. */
 public final class SelectorServer {
     private SelectorServer() {}
 

@@ -15,7 +15,7 @@ import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.util.Collections;
 
-/** What blocking sockets do where something is wrong or happens at the same time, between two ends in one process. */
+/** Prints how blocking sockets handle errors and concurrent calls, with both ends in one process. */
 @SuppressWarnings("AddressSelection") // to see how names are looked up
 public final class SocketCases {
     private SocketCases() {}

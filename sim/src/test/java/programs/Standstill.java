@@ -4,7 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Comes to a standstill, in several ways. */
+/** Deadlocks or stalls in one of several ways. */
 final class Standstill {
     private static int turns;
 

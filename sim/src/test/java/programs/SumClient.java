@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.Random;
 import java.util.zip.CRC32;
 
-/** Sends more and more to a server, ends its half of the connection, and compares what the server says that it read. */
+/** Sends growing amounts of data to a server, half-closes the connection, and verifies the server's checksum. */
 @SuppressWarnings("AddressSelection") // a machine has one address
 public final class SumClient {
     private SumClient() {}

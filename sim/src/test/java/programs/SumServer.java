@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.zip.CRC32;
 
-/** Reads each connection to its end, and answers with a checksum of what it read. */
+/** Reads each connection to its end, and responds with a checksum of the data. */
 public final class SumServer {
     private SumServer() {}
 

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import java.util.stream.IntStream;
 
-/** What threads can do, with what comes of it, which is the same on every JVM. */
+/** Prints the outcomes of thread operations that behave the same on every JVM. */
 public final class ThreadCases {
     private static final ThreadLocal<String> LOCAL = ThreadLocal.withInitial(() -> "fresh");
     private static final InheritableThreadLocal<String> INHERITED = new InheritableThreadLocal<>();
@@ -100,7 +100,7 @@ public final class ThreadCases {
         return thread;
     }
 
-    /** The method of this program that a thread is in. */
+    /** Returns the method of this program that a thread is executing. */
     private static String place(Thread thread) {
         return Arrays.stream(thread.getStackTrace())
                 .filter(frame -> frame.getClassName().equals(ThreadCases.class.getName()))

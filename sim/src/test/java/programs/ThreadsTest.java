@@ -20,30 +20,30 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
-/** Threads and what programs have of them, on machines and on a JVM of their own. */
-@Timeout(300) // real seconds: threads that the JVM keeps apart, and the simulation does not, wait for ever
+/** Compares the behaviour of threads on machines with that on a real JVM. */
+@Timeout(300) // real seconds: a thread that is blocked by the JVM but not by the simulation waits forever
 class ThreadsTest {
     private static final Pattern LINE = Pattern.compile("\\S+ ms +(?:out|err) +(\\d+) +(.*)");
 
     @Test
-    void threads_do_what_they_do_on_a_real_machine() throws Exception {
+    void threads_behave_as_on_a_real_jvm() throws Exception {
         assertThat(simulated(ThreadCases.class)).isEqualTo(real(ThreadCases.class));
     }
 
     @Test
     @EnabledForJreRange(min = JRE.JAVA_21)
-    void virtual_threads_do_too() throws Exception {
+    void virtual_threads_behave_as_on_a_real_jvm() throws Exception {
         assertThat(simulated(VirtualThreads.class)).isEqualTo(real(VirtualThreads.class));
     }
 
     @Test
-    void monitors_of_the_jdk_keep_threads_apart() throws Exception {
+    void jdk_monitors_provide_mutual_exclusion() throws Exception {
         assertThat(simulated(MonitorCases.class)).isEqualTo(real(MonitorCases.class));
     }
 
-    /** Killed wherever its threads are: in the monitors, kept out of them, or waiting. */
+    /** Kills the machine while its threads hold monitors, are blocked on them, or wait on them. */
     @Test
-    void a_machine_dies_in_monitors_of_the_jdk_too() {
+    void machine_can_be_killed_inside_jdk_monitors() {
         List<String> printed = play(sim -> {
             Machine machine = sim.machine("one");
             machine.main(MonitorCases.class.getName());
@@ -78,7 +78,7 @@ class ThreadsTest {
         });
     }
 
-    /** What machines print, behind their numbers. */
+    /** Returns the output lines of all machines, each prefixed with its machine's number. */
     private static List<String> play(Simulation simulation) {
         List<String> printed = new ArrayList<>();
         Trace trace = new Trace(line -> {

@@ -3,7 +3,7 @@ package programs;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Moves money between two accounts, both ways at once. Whoever locks the account that gives first may wait for ever. */
+/** Transfers money between two accounts in both directions. Locking the source account first can deadlock. */
 final class Transfers {
     private final boolean inOrder;
     private final boolean withMonitors;

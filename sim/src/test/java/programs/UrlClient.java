@@ -7,7 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 
-/** Puts pages with {@code HttpURLConnection} and gets them back, each again until that works. */
+/** Puts and gets pages with {@code HttpURLConnection}, and retries each request until it succeeds. */
 public final class UrlClient {
     private UrlClient() {}
 

@@ -1,6 +1,6 @@
 package programs;
 
-/** Reaches for what lies outside of a simulated network. */
+/** Attempts to escape from the simulated network. */
 public final class WaysOut {
     private WaysOut() {}
 

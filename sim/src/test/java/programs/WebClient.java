@@ -7,7 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** Puts pages with {@code HttpClient} and gets them back, each again until that works. */
+/** Puts and gets pages with {@code HttpClient}, and retries each request until it succeeds. */
 public final class WebClient {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();

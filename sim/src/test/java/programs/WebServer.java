@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 
-/** Keeps what is put under a path, and gives it to who gets it. */
+/** An HTTP server that stores the body of each PUT and returns it for a GET of the same path. */
 public final class WebServer {
     private static final Map<String, byte[]> PAGES = new ConcurrentHashMap<>();
 

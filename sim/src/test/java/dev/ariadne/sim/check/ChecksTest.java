@@ -10,7 +10,7 @@ class ChecksTest {
     private final Checks checks = new Checks(() -> now);
 
     @Test
-    void the_first_statement_that_does_not_hold_is_the_violation() {
+    void first_failed_check_is_the_violation() {
         checks.always("holds", true, () -> "never asked for");
         assertThat(checks.violation()).isNull();
         checks.always("first", false, () -> "of two");
@@ -22,7 +22,7 @@ class ChecksTest {
     }
 
     @Test
-    void a_statement_that_holds_does_not_build_its_detail() {
+    void passing_check_does_not_build_its_message() {
         checks.always("holds", true, () -> {
             throw new AssertionError("built");
         });

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The wall clock and the monotonic clock of a machine, and what goes wrong with them. */
+/** Tests a machine's wall clock and monotonic clock, and their faults. */
 class ClocksTest {
-    /** Seconds that a program counts on each of its clocks. */
+    /** The seconds that a program measures on each of its clocks. */
     private record Shown(long wall, long monotonic) {
         static Shown parse(String line) {
             String[] words = line.split(" ", -1);
@@ -45,7 +45,7 @@ class ClocksTest {
     }
 
     @Test
-    void a_wall_clock_is_set_while_the_monotonic_one_goes_on_and_healed() {
+    void wall_clock_change_does_not_affect_the_monotonic_clock_and_is_healed() {
         List<Shown> shown = play(1, (sim, machine) -> {
             sim.after(Duration.ofMillis(1_500), () -> machine.setClock(Duration.ofSeconds(-10)));
             sim.after(Duration.ofMillis(2_500), () -> machine.setClock(Duration.ofSeconds(60)));
@@ -66,7 +66,7 @@ class ClocksTest {
     }
 
     @Test
-    void seeds_set_wall_clocks_and_no_others() {
+    void random_clock_changes_affect_only_wall_clocks() {
         FaultLimits limits = FaultLimits.upTo(Duration.ofSeconds(20)).only(FaultKind.WALL_CLOCK);
         int wrong = 0;
         for (long seed = 1; seed <= 10; seed++) {

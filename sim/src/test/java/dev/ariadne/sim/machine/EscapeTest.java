@@ -32,7 +32,7 @@ class EscapeTest {
     }
 
     @Test
-    void a_process_has_a_number_of_the_simulation() {
+    void process_id_is_simulated() {
         play("identity");
         assertThat(story).anyMatch(line -> line.endsWith("1001 1001@host"));
     }

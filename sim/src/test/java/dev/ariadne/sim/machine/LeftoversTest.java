@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import programs.Churn;
 
-/** Whether anything of a machine is left once its run is over. */
+/** Checks that a machine leaks nothing after its run has ended. */
 @Tag("live")
 class LeftoversTest {
     private static final int RUNS = 100;
 
-    /** The serial collector leaves some of the garbage where it is, but for every fourth time. */
+    /** The serial collector compacts the heap completely only in every fourth collection. */
     private static final int COLLECTIONS = 4;
 
-    /** A run leaves more than that if it leaves its static state, its threads or its classes. */
+    /** Leaked static state, threads or classes would exceed this limit. */
     private static final long BYTES_MAX = RUNS * 100_000L;
 
     private record Size(long heap, int threads, int classes) {
@@ -61,7 +61,7 @@ class LeftoversTest {
             case 0 -> machine.kill();
             case 1 -> machine.powerOff();
             case 2 -> machine.stop();
-            default -> {} // runs on until the end
+            default -> {} // keeps running until the end
         }
         sim.runFor(Duration.ofMillis(5));
         machine.start();

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 class MachineTest {
     @Test
-    void a_program_with_threads_runs_the_same_again() {
+    void multithreaded_program_is_deterministic() {
         List<String> first = play(programs.Basics.class, 7);
         List<String> again = play(programs.Basics.class, 7);
         assertThat(again).isEqualTo(first);
     }
 
     @Test
-    void a_test_puts_files_on_a_disk_and_takes_them_away() {
+    void test_can_write_and_read_the_files_of_a_machine() {
         Sim sim = Sim.play(
                 s -> {
                     Machine machine = s.machine("one");
@@ -41,7 +41,7 @@ class MachineTest {
     }
 
     @Test
-    void a_program_uses_files_in_all_ways() {
+    void program_can_use_all_file_apis() {
         List<String> lines = play(programs.FileUser.class, 7);
         assertThat(lines)
                 .anyMatch(line -> line.endsWith("hello/Wo!\0?"))
@@ -50,29 +50,29 @@ class MachineTest {
                 .endsWith("null");
     }
 
-    /** Libraries rely on it: Clojure does not load otherwise. */
+    /** Libraries rely on this. For example, Clojure does not load otherwise. */
     @Test
-    void properties_of_the_JVM_stay_texts() {
+    void system_properties_remain_strings() {
         play(programs.Hashes.class, 7);
         assertThat(System.getProperties().values()).allMatch(String.class::isInstance);
     }
 
     @Test
-    void objects_have_the_same_identity_hashes_whoever_else_has_used_them() {
+    void identity_hashes_do_not_depend_on_earlier_use_of_the_objects() {
         List<String> first = play(programs.Hashes.class, 7);
         List<String> again = play(programs.Hashes.class, 7);
         assertThat(again).isEqualTo(first);
     }
 
     @Test
-    void fields_of_interfaces_begin_anew_with_every_run() {
+    void interface_fields_are_reinitialized_in_every_run() {
         List<String> first = play(programs.Interfaces.class, 7);
         List<String> again = play(programs.Interfaces.class, 7);
         assertThat(again).isEqualTo(first).anyMatch(line -> line.contains("[lines, kept] 42"));
     }
 
     @Test
-    void settings_that_the_JVM_has_once_are_those_of_one_process() {
+    void global_jvm_settings_are_per_process() {
         List<String> first = play(programs.Everywhere.class, 7);
         List<String> again = play(programs.Everywhere.class, 7);
         assertThat(again).isEqualTo(first).anyMatch(line -> line.contains("handler false"));

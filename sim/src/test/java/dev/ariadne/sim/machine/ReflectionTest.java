@@ -11,7 +11,7 @@ import programs.Members;
 
 class ReflectionTest {
     @SimTest(seeds = 1)
-    void members_come_in_an_order_in_which_the_jvm_has_no_say(Sim sim) {
+    void reflection_order_does_not_depend_on_the_jvm(Sim sim) {
         List<String> lines = new ArrayList<>();
         Machine machine = sim.machine("members");
         machine.onPrint(lines::add);

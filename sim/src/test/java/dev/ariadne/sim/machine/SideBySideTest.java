@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import programs.MethodTypes;
 
-/** Runs at the same time in one JVM, which shares tables of the JDK between them. */
+/** Tests concurrent runs in one JVM, which share the JDK's internal tables. */
 @Tag("live")
 class SideBySideTest {
     @Test
     @Timeout(120)
-    void runs_that_meet_in_a_table_of_the_jdk_do_not_hold_each_other_up() {
+    void runs_that_contend_for_a_jdk_table_do_not_block_each_other() {
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {
             List<CompletableFuture<String>> together = LongStream.of(1, 2)

@@ -24,10 +24,10 @@ import programs.OrderAndHash;
 import programs.SocketCases;
 import programs.ThreadCases;
 
-/** Whether the computer and its JVM have a say in what simulated machines do. */
+/** Checks that the real computer and its JVM do not affect simulated machines. */
 @Tag("live")
 class SurroundingsTest {
-    /** A network namespace of its own has loopback alone. */
+    /** A new network namespace has only the loopback interface. */
     private static final List<String> NO_ROUTE =
             List.of("unshare", "-rn", "sh", "-c", "ip link set lo up; exec \"$@\"", "sh");
 
@@ -37,7 +37,7 @@ class SurroundingsTest {
     private record Outcome(int status, String printed) {}
 
     @Test
-    void a_run_is_the_same_without_a_route_with_any_hashes_and_on_any_number_of_processors() throws Exception {
+    void run_hash_does_not_depend_on_routes_identity_hashes_or_processor_count() throws Exception {
         Outcome outside = run(List.of(), hash());
         assertThat(outside.printed).matches("hash [0-9a-f]{16}, nothing violated\\s*");
         assertThat(run(List.of(), hash("-XX:ActiveProcessorCount=1"))).isEqualTo(outside);
@@ -49,18 +49,18 @@ class SurroundingsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_24) // where threads are continuations, in which it once looked for locks
-    void a_run_is_the_same_while_flight_recorder_watches() throws Exception {
+    @EnabledForJreRange(min = JRE.JAVA_24) // here threads are continuations, whose locks Flight Recorder may inspect
+    void flight_recorder_does_not_change_the_run_hash() throws Exception {
         assertThat(run(List.of(), hash("-Drecorded=true"))).isEqualTo(run(List.of(), hash()));
     }
 
     @Test
     @EnabledForJreRange(min = JRE.JAVA_24)
-    void a_run_is_the_same_with_a_real_thread_for_each_of_the_program() throws Exception {
+    void one_real_thread_per_program_thread_gives_the_same_run_hash() throws Exception {
         assertThat(run(List.of(), hash("-Dsim.continuations=false"))).isEqualTo(run(List.of(), hash()));
     }
 
-    /** A JVM that runs {@link #main}. */
+    /** Runs {@link #main} in a new JVM and returns its output. */
     private static List<String> hash(String... options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -87,7 +87,7 @@ class SurroundingsTest {
     /** Prints the hash of a run of programs that use threads and their network in many ways. */
     public static void main(String[] arguments) throws Exception {
         if (Boolean.getBoolean("recorded")) {
-            play(); // now the agent is there, and most of what records is loaded after it
+            play(); // the agent is now installed, so most of Flight Recorder is loaded after it
             new Recording(Configuration.getConfiguration("profile")).start();
             play();
         }

@@ -70,7 +70,7 @@ class SliceTest {
     }
 
     @Test
-    void a_message_arrives_because_it_was_sent_and_is_sent_because_a_timer_rang() {
+    void timer_causes_the_send_and_the_send_causes_the_arrival() {
         Chronicle chronicle = play(SliceTest::count);
         Event arrival = chronicle.events().stream()
                 .filter(event -> event.kind().equals("arrive") && event.text().equals("ask"))
@@ -82,7 +82,7 @@ class SliceTest {
     }
 
     @Test
-    void a_run_is_the_same_whether_a_chronicle_is_kept_or_not() {
+    void keeping_a_chronicle_does_not_change_the_run() {
         Sim without = Sim.play(SliceTest::count, 1, Budget.USUAL, new Trace());
         Sim with = Sim.play(SliceTest::count, 1, Budget.USUAL, new Trace(new Chronicle()));
         assertThat(with.world().trace().hash())
@@ -99,7 +99,7 @@ class SliceTest {
     }
 
     @Test
-    void the_same_run_is_the_same_page() {
+    void same_run_renders_the_same_page() {
         String page = new Page("a count", "", play(SliceTest::count)).html();
         assertThat(new Page("a count", "", play(SliceTest::count)).html()).isEqualTo(page);
         assertThat(page).contains("never less: 1 after").doesNotContain("https://", "src=");
