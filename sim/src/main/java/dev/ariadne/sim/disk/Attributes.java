@@ -1,14 +1,14 @@
 package dev.ariadne.sim.disk;
 
 /**
- * What a disk knows of a file, a directory or a symbolic link.
+ * The metadata of a file, directory or symbolic link.
  *
- * @param id tells it from all others of its disk, whatever its names are
- * @param size in bytes; of a symbolic link, the length of its target
- * @param links how many names it has; of a directory, always one
+ * @param id unique within its disk, and independent of the node's names
+ * @param size in bytes; for a symbolic link, the length of its target
+ * @param links the number of names; always one for a directory
  */
 public record Attributes(Kind kind, long id, long size, int links, Stamps stamps) {
-    /** What there is on a disk. */
+    /** The type of a node. */
     public enum Kind {
         FILE,
         DIRECTORY,
@@ -16,7 +16,7 @@ public record Attributes(Kind kind, long id, long size, int links, Stamps stamps
     }
 
     /**
-     * What is remembered for whoever asks, and means nothing to the disk. Reading does not change it.
+     * Times and permissions, which the disk stores for its callers. Reading a file does not change them.
      *
      * @param permissions the lower twelve bits of a mode
      */

@@ -3,14 +3,17 @@ package dev.ariadne.sim.disk;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Something done to a file or to names, stamped with when, and with what the first sync after it said. */
+/**
+ * A change to a file or to directory entries, with its time and the result of the first sync after it. That sync
+ * decides the change: it either makes the change durable or fails.
+ */
 abstract class Change {
     private static final long NEVER = Long.MAX_VALUE;
 
     final long start;
     final long end;
 
-    /** When the first sync after this change decided its fate: the end of one that held, the start of one that failed. */
+    /** The time of the decision: the end of a successful sync, or the start of a failed one. */
     private long decidedAt = NEVER;
 
     /** Whether that sync failed. */
@@ -25,7 +28,7 @@ abstract class Change {
         return decidedAt == NEVER;
     }
 
-    /** When it was decided; far in the future if it was not. */
+    /** Returns the time of the decision, which is far in the future if the change is undecided. */
     final long decidedAt() {
         return decidedAt;
     }
@@ -38,7 +41,7 @@ abstract class Change {
         return !doomed && decidedAt <= time;
     }
 
-    /** Meets its first sync; later ones make no difference. */
+    /** Records the first sync after this change. Later syncs have no effect on it. */
     final void decide(long at, boolean held) {
         if (isUndecided()) {
             decidedAt = at;
@@ -46,14 +49,14 @@ abstract class Change {
         }
     }
 
-    /** Is written back without a sync, if it was done by then and met none. */
+    /** Writes the change back without a sync, if it is undecided and due by the given time. */
     final void writeBack(DiskRules rules, long now) {
         if (isUndecided() && rules.writtenBackAt(end) <= now) {
             decidedAt = rules.writtenBackAt(end);
         }
     }
 
-    /** A crash at the given time undoes a decision that lies after it. */
+    /** Undoes a decision that lies after a crash at the given time. */
     final void undecideAfter(long time) {
         if (decidedAt > time) {
             decidedAt = NEVER;
@@ -79,10 +82,13 @@ abstract class Change {
         final long sizeBefore;
         final long sizeAfter;
 
-        /** Whether it says something about the length. A write that ends at the end of the file does, even without moving it. */
+        /**
+         * Whether the change sets the length. A write that ends at the end of the file does, even if the length stays
+         * the same.
+         */
         final boolean setsSize;
 
-        /** Whether it holds stores to a mapping, which are in the page cache before the disk learns of them. */
+        /** Whether the change holds stores to a mapping, which reach the page cache before the disk collects them. */
         boolean isStore;
 
         OfFile(
@@ -109,13 +115,13 @@ abstract class Change {
             return copy;
         }
 
-        /** The part from {@code from} to {@code to}, without a word on the length. */
+        /** Returns the part from {@code from} to {@code to}, without the change of length. */
         OfFile piece(long from, long to) {
             byte[] part = bytes == null ? null : Arrays.copyOfRange(bytes, (int) (from - offset), (int) (to - offset));
             return sameFate(new OfFile(start, end, from, to - from, part, sizeAfter, sizeAfter, false));
         }
 
-        /** What it says about the length, alone. */
+        /** Returns only the change of length. */
         OfFile sizePiece() {
             return sameFate(new OfFile(start, end, offset, 0, null, sizeBefore, sizeAfter, true));
         }
@@ -128,20 +134,20 @@ abstract class Change {
             return offset / SimFile.SECTOR;
         }
 
-        /** The sector after the last one touched. */
+        /** Returns the sector after the last affected one. */
         long sectorLimit() {
             return length == 0 ? firstSector() : (offset + length - 1) / SimFile.SECTOR + 1;
         }
     }
 
-    /** A name given, moved or taken away, within a directory or between two. */
+    /** The creation, rename or removal of a directory entry, within one directory or between two. */
     static final class OfNames extends Change {
-        /** Where a name goes, and which, if any. */
+        /** The directory and name of the removed entry, if any. */
         final @Nullable Folder from;
 
         final @Nullable String removed;
 
-        /** Where a name comes, and which, if any, and what it stands for. */
+        /** The directory, name and node of the added entry, if any. */
         final @Nullable Folder to;
 
         final @Nullable String added;
@@ -163,7 +169,7 @@ abstract class Change {
             this.node = node;
         }
 
-        /** Whether a sync of a directory or a file has to make it durable. */
+        /** Returns whether a sync of the given directory or file must make this change durable. */
         boolean concerns(Node synced) {
             return from == synced || to == synced || node == synced;
         }

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.disk;
 
-/** How a machine stops, as far as its disk can tell. */
+/** The kinds of crashes, as they affect the disk. */
 public enum Crash {
     /** Only the process ends; the page cache stays. */
     PROCESS_KILL,
-    /** What was not synced survives by chance. */
+    /** Unsynced changes may or may not survive. */
     POWER_FAILURE,
 }

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.disk;
 
 /**
- * A range of a file in which the medium no longer has what was once durable.
+ * A corrupted range of a file: the medium no longer holds the data that was once durable.
  *
- * @param file its name; empty if the file has none any more
- * @param from the first damaged byte
- * @param to the byte after the last damaged one
+ * @param file the file's name; empty if it no longer has one
+ * @param from the first corrupted byte
+ * @param to the byte after the last corrupted one
  */
 public record Damage(String file, long from, long to) {}

@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/** Which bytes of a file the medium has lost, what they were, and what of it running code has not seen yet. */
+/**
+ * Tracks the corrupted bytes of a file, their original values, and the corruption that running code does not see yet.
+ */
 final class DamageLedger {
-    /** What the medium should have, by position; only of what is certain. */
+    /** The original values of the corrupted bytes, by position. Only settled data is included. */
     private final TreeMap<Long, Byte> truth = new TreeMap<>();
 
     /** In order of time. */
@@ -27,7 +29,7 @@ final class DamageLedger {
         return truth.isEmpty();
     }
 
-    /** A byte of the medium changes at a time. */
+    /** Records that a byte on the medium is corrupted at the given time. */
     void damaged(long time, long position, byte is, byte becomes) {
         Byte known = truth.get(position);
         byte was = known != null ? known : is;
@@ -39,7 +41,7 @@ final class DamageLedger {
         unseen.add(new Unseen(time, position, becomes));
     }
 
-    /** A range of the medium is written anew. */
+    /** Records that a range of the medium has been overwritten. */
     void overwritten(long from, long to) {
         if (!truth.isEmpty() || !unseen.isEmpty()) {
             truth.subMap(from, to).clear();
@@ -47,12 +49,15 @@ final class DamageLedger {
         }
     }
 
-    /** The file has shrunk to a size. */
+    /** Records that the file has shrunk to the given size. */
     void cut(long size) {
         overwritten(size, Long.MAX_VALUE);
     }
 
-    /** Shows what has changed by a time, and is not covered by something newer. Returns when the first change is that remains unseen. */
+    /**
+     * Makes the corruption up to a time visible, except where a newer write covers it. Returns the time of the first
+     * corruption that is still invisible.
+     */
     long show(long time, SparseBytes visible, long size, List<Change.OfFile> changes, LongConsumer shown) {
         while (!unseen.isEmpty() && unseen.get(0).time <= time) {
             Unseen first = unseen.remove(0);
@@ -76,12 +81,12 @@ final class DamageLedger {
         }
     }
 
-    /** Puts what was lost into an image of the medium. */
+    /** Restores the original bytes in an image of the medium. */
     void restore(SparseBytes image) {
         truth.forEach(image::put);
     }
 
-    /** Adds the ranges that are damaged. */
+    /** Adds the corrupted ranges to the list. */
     void describe(String file, List<Damage> all) {
         long from = -1;
         long to = -1;

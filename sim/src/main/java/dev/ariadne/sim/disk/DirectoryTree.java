@@ -8,11 +8,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of a disk in all its directories: those that are certain, the operations since, and those the running code sees. The
- * operations stand in one row, as in the journal of a file system, so that a rename between directories cannot be done by half.
+ * The entries of all directories of a disk: the settled entries, the operations since then, and the entries that
+ * running code sees. The operations form one sequence, as in a file system's journal, so a rename between directories
+ * is atomic.
  */
 final class DirectoryTree {
-    /** The root comes before all that is created. */
+    /** The root's ID, which is lower than that of every created node. */
     private static final long ROOT = -1;
 
     final Folder root;
@@ -29,7 +30,7 @@ final class DirectoryTree {
         this.root = root;
     }
 
-    /** A copy that holds a copy of every node. */
+    /** Returns a deep copy. */
     DirectoryTree copy() {
         Map<Long, Node> nodes = nodes();
         TreeMap<Long, Node> copies = new TreeMap<>();
@@ -64,7 +65,6 @@ final class DirectoryTree {
         return root.visible.isEmpty() && root.certain.isEmpty() && changes.isEmpty();
     }
 
-    /** Forgets everything. */
     void clear() {
         root.visible.clear();
         root.certain.clear();
@@ -72,7 +72,7 @@ final class DirectoryTree {
         decided = 0;
     }
 
-    /** What names of the root are durable at a time. */
+    /** Returns the entries of the root that are durable at the given time. */
     Map<String, Node> durableAt(long time) {
         TreeMap<String, Node> durable = new TreeMap<>(root.certain);
         for (Change.OfNames change : changes.subList(0, durableChanges(time))) {
@@ -86,7 +86,7 @@ final class DirectoryTree {
         return durable;
     }
 
-    /** All files that have a name, had one that is still certain, or may get one back; in the order of their ids. */
+    /** Returns all files that have a visible or settled name, or may regain one, ordered by ID. */
     List<SimFile> files() {
         List<SimFile> files = new ArrayList<>();
         for (Node node : nodes().values()) {
@@ -97,7 +97,7 @@ final class DirectoryTree {
         return files;
     }
 
-    /** As {@link #files}, with the directories and links. */
+    /** Like {@link #files}, but includes directories and links. */
     Map<Long, Node> nodes() {
         TreeMap<Long, Node> nodes = new TreeMap<>();
         ArrayDeque<Folder> left = new ArrayDeque<>();
@@ -121,7 +121,7 @@ final class DirectoryTree {
         }
     }
 
-    /** The files that can be seen, or those that are certain, by their paths, which have no slash before them. */
+    /** Returns either the visible or the settled files, by path. The paths have no leading slash. */
     Map<String, SimFile> byPath(boolean certain) {
         TreeMap<String, SimFile> files = new TreeMap<>();
         addTo(files, "", root, certain);
@@ -138,7 +138,7 @@ final class DirectoryTree {
         });
     }
 
-    /** How many names a file has. */
+    /** Returns the number of names of a file. */
     int links(SimFile file) {
         return links(root, file);
     }
@@ -155,7 +155,7 @@ final class DirectoryTree {
         return links;
     }
 
-    /** What is damaged of all files that can be reached, by file. */
+    /** Returns the corrupted ranges of all reachable files, ordered by file. */
     List<Damage> damage() {
         List<Damage> damage = new ArrayList<>();
         for (SimFile file : files()) {
@@ -177,7 +177,7 @@ final class DirectoryTree {
         return "";
     }
 
-    // What happens to names.
+    // Directory operations.
 
     void add(long start, long end, Folder to, String name, Node node) {
         change(new Change.OfNames(start, end, null, null, to, name, node));
@@ -197,8 +197,8 @@ final class DirectoryTree {
     }
 
     /**
-     * Decides the fate of all operations that have met no sync, up to the last one that concerns a directory or a file, or was over at a
-     * time. Returns whether there was any.
+     * Decides all undecided operations up to the last one that concerns the node or had finished by {@code until}.
+     * Returns whether there were any.
      */
     boolean sync(Node node, long until, long at, boolean held) {
         int limit = changes.size();
@@ -221,13 +221,13 @@ final class DirectoryTree {
         }
     }
 
-    /** Writes back what was done long enough ago. */
+    /** Writes back the operations that are due. */
     void writeBack(DiskRules rules, long now) {
         changes.forEach(change -> change.writeBack(rules, now));
         countDecided();
     }
 
-    /** Makes certain what is durable at a time that no crash can precede any more. */
+    /** Settles the operations that are durable at a time that no crash can precede any more. */
     void settle(long time) {
         int durable = durableChanges(time);
         changes.subList(0, durable).forEach(change -> apply(change, true));
@@ -243,13 +243,13 @@ final class DirectoryTree {
         changes.forEach(change -> apply(change, false));
     }
 
-    /** Loses power, after {@link #undoAfter}: a prefix of the operations survives. */
+    /** Applies a power loss, after {@link #undoAfter}: a prefix of the operations survives. */
     void losePower(long time, Survival survival) {
         survival.next();
         keep(survival.prefix(durableChanges(time), changes.size()));
     }
 
-    /** Loses power, after {@link #undoAfter}: only the committed operations survive. */
+    /** Applies a power loss, after {@link #undoAfter}: only the committed operations survive. */
     void replayJournal(long time, Survival survival) {
         int committed = durableChanges(time);
         survival.lose(changes.size() - committed);
@@ -278,7 +278,10 @@ final class DirectoryTree {
         }
     }
 
-    /** How many operations there are up to the last one that a sync made durable; one before it whose sync failed is carried along. */
+    /**
+     * Returns the number of operations up to the last one that a sync made durable. This includes earlier operations
+     * whose sync failed.
+     */
     private int durableChanges(long time) {
         int durable = changes.size();
         while (durable > 0 && !changes.get(durable - 1).isDurableAt(time)) {

@@ -7,6 +7,6 @@ public enum DiskCall {
     WRITE,
     /** Makes a file or the directory durable. */
     SYNC,
-    /** Looks at or changes the directory, or asks for a size. */
+    /** Reads or changes a directory, or queries a size. */
     META,
 }

@@ -10,26 +10,29 @@ import dev.ariadne.sim.world.World;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** When the calls of a disk begin and end, and which faults they meet. Without a cursor they take no time and meet none. */
+/**
+ * Determines when the calls of a disk begin and end, and which faults affect them. Without a cursor, calls take no time
+ * and no fault affects them.
+ */
 final class DiskClock {
     private final World world;
     final DiskTiming timing;
     private final DiskFaults faults;
 
-    /** Of the running incarnation; null where disk calls take no time. */
+    /** The running incarnation's cursor; null while disk calls take no time. */
     private @Nullable Cursor cursor;
 
     private Draws latency;
 
-    /** The end of the last call; of a disk that is shared, of the last one that others wait for. */
+    /** The end of the last call. On a shared disk, only calls that others must wait for count. */
     private long lastEnd;
 
-    /** The end of the last sync of a disk that is shared. They end in their order. */
+    /** The end of the last sync on a shared disk. Syncs complete in order. */
     private long lastSyncEnd;
 
     private long completions;
 
-    /** Whether several callers use the disk, who wait for one another. */
+    /** Whether several callers use the disk and wait for one another. */
     boolean isShared;
 
     DiskClock(World world, DiskTiming timing, DiskFaults faults, Draws latency) {
@@ -39,7 +42,7 @@ final class DiskClock {
         this.latency = latency;
     }
 
-    /** A clock that stands where this one does, and of which no call takes time. */
+    /** Returns a clock at the same time whose calls take no time. */
     DiskClock stopped(DiskFaults other) {
         DiskClock copy = new DiskClock(world, timing, other, latency);
         copy.lastEnd = lastEnd;
@@ -55,7 +58,7 @@ final class DiskClock {
         cursor = null;
     }
 
-    /** Takes the cursor away for a while, during which calls take no time. */
+    /** Removes the cursor temporarily. Calls take no time until it is restored. */
     @Nullable
     Cursor takeCursor() {
         Cursor taken = cursor;
@@ -73,13 +76,13 @@ final class DiskClock {
         lastSyncEnd = time;
     }
 
-    /** When the job began that makes the present call; calls without a cursor come after everything. */
+    /** Returns the time at which the calling job began. Calls without a cursor count as later than everything else. */
     long begun() {
         Cursor running = cursor;
         return running == null ? Long.MAX_VALUE : running.begun();
     }
 
-    /** The start of a call. Where the disk is shared, it waits for the end of the one before. */
+    /** Returns the start time of a call. On a shared disk, the call waits for the previous one to end. */
     long begin(String what, String name) {
         Cursor running = cursor;
         if (running == null) {
@@ -109,7 +112,7 @@ final class DiskClock {
         return start;
     }
 
-    /** The end of a call, to which the clock moves on. */
+    /** Returns the end time of a call, and advances the clock to it. */
     long end(DiskCall call, long start, int bytes) {
         Cursor running = cursor;
         if (running == null) {
@@ -128,12 +131,12 @@ final class DiskClock {
         return running.now();
     }
 
-    /** Whether a call may meet a fault of a kind. */
+    /** Returns whether a fault of the given kind may affect a call. */
     boolean mayMeet(Kind kind, DiskCall call, long start) {
         return find(kind, call, start) != null;
     }
 
-    /** Whether a call meets a fault of a kind, which it uses up. */
+    /** Returns whether a fault of the given kind affects a call, and consumes the fault if so. */
     boolean meets(Kind kind, DiskCall call, long start) {
         FaultWindow.Counted fault = find(kind, call, start);
         if (fault != null) {
@@ -147,7 +150,7 @@ final class DiskClock {
         return running == null || faults.isQuiet(start) ? null : faults.find(kind, call, start, running.begun());
     }
 
-    /** How many bytes more the files may hold, which hold so many now. */
+    /** Returns the free space in bytes, given the space in use. */
     long room(long start, LongSupplier used) {
         Cursor running = cursor;
         if (running == null || faults.isQuiet(start) || !faults.limitsRoom(start, running.begun())) {
@@ -156,7 +159,7 @@ final class DiskClock {
         return faults.room(start, running.begun(), used.getAsLong());
     }
 
-    /** A call has found no room. */
+    /** Records that a call found the disk full, and returns the exception to throw. */
     DiskFullException refused(String name, long start) {
         Cursor running = cursor;
         if (running != null) {
@@ -170,7 +173,7 @@ final class DiskClock {
         return Math.max(lastEnd, world.now());
     }
 
-    /** Reads, writes and syncs so far that took time. */
+    /** Returns the number of timed reads, writes and syncs so far. */
     long completions() {
         return completions;
     }

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.disk;
 
-/** A fault that was declared to a disk. */
+/** A fault that has been declared to a disk. */
 @FunctionalInterface
 public interface DiskFault {
-    /** How many calls it has changed so far, including such as a crash undid. */
+    /** Returns the number of calls that the fault has affected, including calls that a crash undid. */
     long calls();
 }

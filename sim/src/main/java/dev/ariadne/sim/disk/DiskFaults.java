@@ -9,18 +9,18 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What will go wrong with the calls of a disk, and when. Everything is declared ahead of time and looked up by a call's own start,
- * because the code that makes the call may really run before the world's clock gets there.
+ * The faults of a disk's calls. They are declared in advance and looked up by each call's start time, because the
+ * calling code may really run before the world's clock reaches that time.
  */
 public final class DiskFaults {
-    /** Later than any run, and far from overflowing. */
+    /** Later than any run, but far from overflowing. */
     private static final long FOREVER = 1L << 60;
 
     private final World world;
     private final List<FaultWindow> windows = new ArrayList<>();
     private final List<Aim> aims = new ArrayList<>();
 
-    /** No window is open from the one time to the other; so calls in between need not look. */
+    /** An interval in which no fault window is open, so calls within it need no lookup. */
     private long quietFrom;
 
     private long quietUntil;
@@ -29,34 +29,39 @@ public final class DiskFaults {
         this.world = world;
     }
 
-    // What is declared.
+    // Declaring faults.
 
-    /** Lets the first {@code times} calls of a kind fail that start at {@code from} or later and before {@code until}. */
+    /** Fails the first {@code times} calls of a kind that start at or after {@code from} and before {@code until}. */
     public DiskFault fail(DiskCall call, long from, long until, int times) {
         return add(new FaultWindow.Counted(FaultWindow.Kind.FAIL, call, from, until, times));
     }
 
-    /** Lets calls that start in a window take {@code factor} times as long; of several windows the slowest counts. */
+    /**
+     * Makes calls that start in a window take {@code factor} times as long. If windows overlap, the largest factor
+     * applies.
+     */
     public DiskFault slow(long from, long until, int factor) {
         checkArgument(factor >= 1, "factor %s is less than 1", factor);
         return add(new FaultWindow.Slow(from, until, factor));
     }
 
-    /** Lets no call that starts in a window end before the window does. */
+    /** Blocks every call that starts in a window until the window ends. */
     public DiskFault stall(long from, long until) {
         return add(new FaultWindow.Stall(from, until));
     }
 
-    /** Leaves so many bytes of room in a window, to begin with; what is deleted or cut off adds to it. */
+    /**
+     * Limits the free space to {@code roomBytes} at the start of a window. Deletions and truncations free more space.
+     */
     public DiskFault fill(long from, long until, long roomBytes) {
         checkArgument(roomBytes >= 0, "room of %s bytes", roomBytes);
         return add(new FaultWindow.Full(from, until, roomBytes));
     }
 
     /**
-     * Lets the first {@code times} reads or writes in a window transfer a part of their bytes.
+     * Makes the first {@code times} reads or writes in a window transfer only some of their bytes.
      *
-     * @param thrown whether a write fails after the part, instead of saying how much it wrote
+     * @param thrown whether a write throws after the partial transfer, instead of returning the count
      */
     public DiskFault shorten(DiskCall call, long from, long until, int times, boolean thrown) {
         checkArgument(call == DiskCall.READ || call == DiskCall.WRITE, "a %s call transfers nothing", call);
@@ -65,10 +70,13 @@ public final class DiskFaults {
         return add(new FaultWindow.Counted(kind, call, from, until, times));
     }
 
-    /** Lets the first {@code times} reads in a window, of which that can be said safely, find one sector of another place. */
+    /**
+     * Makes the first {@code times} eligible reads in a window return one sector from a wrong location. {@code Medium}
+     * defines which sectors are eligible.
+     */
     public DiskFault misdirectReads(long from, long until, int times) {
         FaultWindow window = new FaultWindow.Counted(FaultWindow.Kind.MISDIRECT, DiskCall.READ, from, until, times);
-        window.startWith(from); // declared at the last moment, when jobs of before may already have run
+        window.startWith(from); // the fault is declared late, so earlier jobs may already have run
         return add(window);
     }
 
@@ -79,28 +87,32 @@ public final class DiskFaults {
     }
 
     /**
-     * Aims at the {@code count}-th call of a kind, or of any, that starts at {@code from} or later: {@code at} is given the instant
-     * {@code perMille} thousandths into the call, beyond its end if more than 1000. A crash that comes first ends the aim.
+     * Sets a trigger on the {@code count}-th call of a kind (of any kind if null) that starts at or after {@code from}.
+     * {@code at} receives the instant {@code perMille} thousandths into the call, which is after its end for values
+     * above 1000. An earlier crash cancels the trigger.
      */
     public void aim(@Nullable DiskCall call, long from, int count, int perMille, LongConsumer at) {
         checkArgument(count >= 1 && perMille >= 0, "no call is number %s, at %s thousandths", count, perMille);
         aims.add(new Aim(call, from, count, perMille, at));
     }
 
-    /** Takes back all faults and aims; a job that has begun still meets the faults. */
+    /** Cancels all faults and triggers. The faults still affect a job that has already begun. */
     public void clear() {
         windows.forEach(window -> window.clear(world.now()));
         aims.clear();
     }
 
-    /** Lets the faults in force go on for ever, and drops all aims and all faults to come. */
+    /** Makes the active faults permanent, and cancels all triggers and future faults. */
     public void freeze() {
         windows.removeIf(window -> !window.freeze(world.now(), FOREVER));
         quietUntil = 0;
         aims.clear();
     }
 
-    /** Whether a stall lasts for ever since {@link #freeze}: calls that met it never end, and only a crash gets over them. */
+    /**
+     * Returns whether {@link #freeze} has made a stall permanent. The stalled calls never complete, and only a crash
+     * ends them.
+     */
     public boolean isStalledForGood() {
         return windows.stream()
                 .anyMatch(window -> window instanceof FaultWindow.Stall
@@ -108,9 +120,9 @@ public final class DiskFaults {
                         && !window.isOver(world.now()));
     }
 
-    // What calls ask.
+    // Queries from disk calls.
 
-    /** Whether no window is open for a call that starts now; else one may be. */
+    /** Returns true if no window is open at the given start time. False means only that one may be open. */
     boolean isQuiet(long start) {
         if (start >= quietFrom && start < quietUntil) {
             return true;
@@ -127,7 +139,7 @@ public final class DiskFaults {
         return true;
     }
 
-    /** A fault of a kind that a call meets which starts now, in a job begun earlier; the call has to use it. */
+    /** Returns a fault of the given kind that affects a call, or null. The caller must consume the fault. */
     FaultWindow.@Nullable Counted find(FaultWindow.Kind kind, DiskCall call, long start, long begun) {
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Counted counted
@@ -141,7 +153,7 @@ public final class DiskFaults {
         return null;
     }
 
-    /** When a call ends that would take so long. */
+    /** Returns the end time of a call that would take the given duration without faults. */
     long end(long start, long begun, long nanos) {
         long factor = 1;
         long earliest = 0;
@@ -157,7 +169,7 @@ public final class DiskFaults {
         return Math.max(start + nanos * factor, earliest);
     }
 
-    /** How many more bytes the files may hold, if that is limited; they hold {@code used} now. */
+    /** Returns the free space in bytes, if it is limited. The files currently occupy {@code used} bytes. */
     long room(long start, long begun, long used) {
         long room = Long.MAX_VALUE;
         for (FaultWindow window : windows) {
@@ -168,7 +180,7 @@ public final class DiskFaults {
         return room;
     }
 
-    /** Whether room may be limited for a call; it is worth knowing only then how much is used. */
+    /** Returns whether free space may be limited for a call. Only then is the used space worth computing. */
     boolean limitsRoom(long start, long begun) {
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
@@ -178,7 +190,7 @@ public final class DiskFaults {
         return false;
     }
 
-    /** Counts a call that found no room. */
+    /** Counts a call that found the disk full. */
     void refused(long start, long begun) {
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
@@ -187,7 +199,7 @@ public final class DiskFaults {
         }
     }
 
-    /** Tells those who wait for this call that it was made. */
+    /** Notifies the triggers that wait for this call. */
     void hit(DiskCall call, long start, long end) {
         for (int i = 0; i < aims.size(); i++) {
             Aim aim = aims.get(i);
@@ -198,7 +210,9 @@ public final class DiskFaults {
         }
     }
 
-    /** A crash undoes the faults of calls that were not made by then, and ends what was aimed at this incarnation. */
+    /**
+     * Handles a crash: restores the faults that later calls consumed, and cancels the triggers for this incarnation.
+     */
     void crashedAt(long time) {
         windows.forEach(window -> window.undoFrom(time));
         windows.removeIf(window -> window.isOver(time));

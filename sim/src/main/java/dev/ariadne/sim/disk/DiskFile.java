@@ -26,7 +26,7 @@ public final class DiskFile implements Closeable {
         incarnation = calls.incarnation();
     }
 
-    /** Tells the file from all others of its disk, whatever its names are. */
+    /** Returns the file's ID, which is unique within its disk and independent of its names. */
     public long id() {
         return node.id;
     }
@@ -35,25 +35,25 @@ public final class DiskFile implements Closeable {
         return node instanceof Folder;
     }
 
-    /** How long the file is, or what a directory says of itself. */
+    /** Returns the length of the file, or the nominal size of a directory. */
     public long size() throws IOException {
         check();
         return transfers.size(node, name);
     }
 
     /**
-     * Reads into what remains of the buffer, from {@code position} on. Returns how many bytes were read, at least one unless the file
-     * ends before; fewer than there are only while a fault has it so.
+     * Reads into the buffer, starting at {@code position}. Returns the number of bytes read, which is at least one
+     * unless the position is at or beyond the end of the file. Only a fault causes a short read.
      */
     public int read(long position, ByteBuffer into) throws IOException {
         return transfers.read(file(), name, position, into);
     }
 
     /**
-     * Writes what remains in the buffer, extending the file where needed. Returns how many bytes were written, at least one unless the
-     * buffer is empty; not all of them only while a fault has it so.
+     * Writes the buffer's remaining bytes, and extends the file if necessary. Returns the number of bytes written,
+     * which is at least one unless the buffer is empty. Only a fault causes a short write.
      *
-     * @throws DiskFullException if there is no room for any
+     * @throws DiskFullException if no byte fits
      */
     public int write(long position, ByteBuffer from) throws IOException {
         checkArgument(
@@ -65,22 +65,22 @@ public final class DiskFile implements Closeable {
         return transfers.write(file(), name, position, from);
     }
 
-    /** As {@link #write}, at the end of the file, wherever that is. Returns the end after it. */
+    /** Like {@link #write}, but writes at the current end of the file. Returns the new end. */
     public long append(ByteBuffer from) throws IOException {
         SimFile file = file();
         long end = file.size();
         return end + write(end, from);
     }
 
-    /** Sets the length; bytes cut off are gone, bytes won are zero. */
+    /** Sets the length. Bytes beyond it are discarded, and added bytes are zero. */
     public void truncate(long size) throws IOException {
         checkArgument(size <= bytesMax, "length %s of %s", size, name);
         transfers.truncate(file(), name, size);
     }
 
     /**
-     * Makes the contents and the length durable, or of a directory the names, or fails and leaves the fate of all that was written
-     * since the last sync open.
+     * Makes a file's contents and length durable, or a directory's entries. After a failure, it is undetermined which
+     * writes since the last sync are durable.
      */
     public void sync() throws IOException {
         sync(0, Long.MAX_VALUE, false);
@@ -123,12 +123,12 @@ public final class DiskFile implements Closeable {
         return node instanceof SimFile file && file.visible().isHole(position);
     }
 
-    /** The same file, open once more. */
+    /** Opens the same file again. */
     public DiskFile duplicate() {
         return new DiskFile(calls, transfers, node, name, bytesMax);
     }
 
-    /** As {@link #read}, without a call of the disk: what a mapping of the file into memory shows. */
+    /** Like {@link #read}, but without a disk call. Returns the bytes that a memory mapping of the file shows. */
     public int peek(long position, ByteBuffer into) throws IOException {
         SimFile file = file();
         int count = (int) Math.min(into.remaining(), Math.max(0, file.size() - position));

@@ -2,7 +2,7 @@ package dev.ariadne.sim.disk;
 
 import java.io.IOException;
 
-/** There is no room on the disk for what was to be created or written. */
+/** The disk has no free space for a creation or a write. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -30,7 +30,7 @@ public record DiskRules(boolean journaled, long writebackNanos, boolean isShared
         return writebackNanos != Long.MAX_VALUE;
     }
 
-    /** When something done by a time is written back. */
+    /** Returns the time at which a change that ended at the given time is written back. */
     long writtenBackAt(long end) {
         long step = writebackNanos / 6 + 1;
         return (end + writebackNanos + step - 1) / step * step;

@@ -5,9 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.world.Draws;
 
 /**
- * How long disk calls take. Each takes its base, plus up to the base again by chance; reads and writes also pay by length.
+ * The durations of disk calls. Each call takes a base time plus a random share of that base. Reads and writes take
+ * additional time for each byte.
  *
- * @param spikeChance probability that a sync takes a uniform share of {@code spikeNanos} longer
+ * @param spikeChance the probability that a sync takes longer by a uniformly random share of {@code spikeNanos}
  */
 public record DiskTiming(
         long metaNanos,

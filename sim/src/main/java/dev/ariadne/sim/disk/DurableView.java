@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What the worst power failure at some instant would leave of a {@link SimDisk}; see {@link SimDisk#durableView}. */
+/**
+ * A read-only view of a {@link SimDisk} after the worst possible power loss at some instant; see {@link
+ * SimDisk#durableView}.
+ */
 public final class DurableView {
     private final Map<String, SimFile> files;
 
@@ -25,7 +28,10 @@ public final class DurableView {
         return Math.toIntExact(existing(name).certainSize());
     }
 
-    /** Fills the buffer from {@code position} on; returns how many bytes there were, fewer only at the end of the file. */
+    /**
+     * Fills the buffer, starting at {@code position}. Returns the number of bytes read, which is smaller only at the
+     * end of the file.
+     */
     public int read(String name, long position, ByteBuffer into) throws NoSuchFileException {
         checkArgument(position >= 0, "position %s of %s is negative", position, name);
         SimFile file = existing(name);

@@ -3,24 +3,24 @@ package dev.ariadne.sim.disk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A time in which calls of a disk are affected. */
+/** An interval in which a fault affects the calls of a disk. */
 abstract class FaultWindow implements DiskFault {
-    /** What happens to calls one by one. */
+    /** The faults that affect individual calls. */
     enum Kind {
         /** The call does nothing, and fails. */
         FAIL,
-        /** The call transfers a part, and says so. */
+        /** The call transfers some of the bytes, and returns their number. */
         SHORTEN,
-        /** The call transfers a part, and fails. */
+        /** The call transfers some of the bytes, and fails. */
         TEAR,
-        /** The call finds a sector of another place. */
+        /** The call reads one sector from a wrong location. */
         MISDIRECT,
     }
 
     private final long from;
     private long until;
 
-    /** Affects jobs that begin from the one time on and before the other. */
+    /** The fault affects only jobs that begin in this interval, whose end is exclusive. */
     private long startsWith = Long.MIN_VALUE;
 
     private long clearedAt = Long.MAX_VALUE;
@@ -31,7 +31,7 @@ abstract class FaultWindow implements DiskFault {
         this.until = until;
     }
 
-    /** Whether it affects a call that starts at a time, in a job begun earlier. */
+    /** Returns whether the fault affects a call, given the start times of the call and of its job. */
     final boolean covers(long start, long begun) {
         return isOpen(start) && begun >= startsWith && begun < clearedAt;
     }
@@ -57,17 +57,17 @@ abstract class FaultWindow implements DiskFault {
         return calls;
     }
 
-    /** Spares jobs that began before a time. */
+    /** Exempts jobs that began before the given time. */
     final void startWith(long time) {
         startsWith = time;
     }
 
-    /** Ends it, for jobs that begin at a time or later. */
+    /** Ends the fault for jobs that begin at or after the given time. */
     final void clear(long time) {
         clearedAt = Math.min(clearedAt, time);
     }
 
-    /** Goes on until another time if it is in force at a time; returns whether it is. */
+    /** Extends the fault to {@code newUntil} if it is active at the given time. Returns whether it is active. */
     final boolean freeze(long time, long newUntil) {
         boolean inForce = from <= time && !isOver(time);
         until = inForce ? newUntil : until;
@@ -78,7 +78,7 @@ abstract class FaultWindow implements DiskFault {
         return until <= time || clearedAt <= time;
     }
 
-    /** Forgets calls that start at a time or later, which a crash undid. */
+    /** Forgets the calls that start at or after the given time, because a crash undid them. */
     void undoFrom(long time) {}
 
     /** Affects a number of calls of a kind. */
@@ -87,7 +87,7 @@ abstract class FaultWindow implements DiskFault {
         final DiskCall call;
         private final int times;
 
-        /** The starts of the calls affected. */
+        /** The start times of the affected calls. */
         private final List<Long> used = new ArrayList<>();
 
         Counted(Kind kind, DiskCall call, long from, long until, int times) {
@@ -97,7 +97,7 @@ abstract class FaultWindow implements DiskFault {
             this.times = times;
         }
 
-        /** Whether it affects one more call. */
+        /** Returns whether the fault can affect another call. */
         boolean isLeft() {
             return used.size() < times;
         }
@@ -123,18 +123,18 @@ abstract class FaultWindow implements DiskFault {
         }
     }
 
-    /** Holds calls up. */
+    /** Blocks calls until the window ends. */
     static final class Stall extends FaultWindow {
         Stall(long from, long until) {
             super(from, until);
         }
     }
 
-    /** Limits how much the files may hold. */
+    /** Limits the total size of the files. */
     static final class Full extends FaultWindow {
         private final long roomBytes;
 
-        /** How much they may hold, from the first call on that asks; and when that call was made. */
+        /** The capacity, which is fixed by the first call that queries it, and the time of that call. */
         private long capacity;
 
         private long askedAt = Long.MAX_VALUE;

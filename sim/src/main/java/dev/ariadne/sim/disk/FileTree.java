@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All directories of a {@link SimDisk}, by path, with what POSIX lets one do to them; what fails, fails as it does in {@code
- * java.nio.file}. Each method is one call of the disk. A path may be relative to the working directory.
+ * POSIX operations on all directories of a {@link SimDisk}, with the exceptions of {@code java.nio.file}. Each method
+ * is one disk call. A path may be relative to the working directory.
  */
 public final class FileTree {
-    /** How large the disk says it is. */
+    /** The size that the disk reports. */
     public static final long BYTES = 1L << 40;
 
     /** The largest file, as on ext4. */
@@ -42,11 +42,11 @@ public final class FileTree {
     private final String workingDirectory;
     private boolean checksPermissions;
 
-    /** What {@link #open} does besides. */
+    /** The flags of {@link #open}. */
     public enum Opening {
-        /** Makes a file where there is none. */
+        /** Creates the file if it does not exist. */
         CREATE,
-        /** Fails where there is anything. */
+        /** Fails if the path exists. */
         NEW,
         /** Empties the file. */
         TRUNCATE,
@@ -65,7 +65,7 @@ public final class FileTree {
         names = calls.names;
     }
 
-    /** Returns the same directories as their owner sees them, who is not root and must have permission for each call. */
+    /** Returns a view for the files' owner, an ordinary user whose permissions are checked on each call. */
     public FileTree asOwner() {
         FileTree tree = new FileTree(calls, transfers, workingDirectory);
         tree.checksPermissions = true;
@@ -118,7 +118,7 @@ public final class FileTree {
         return new DiskFile(calls, transfers, node, path, FILE_BYTES_MAX);
     }
 
-    /** Gives a file another name, beside those it has. */
+    /** Creates a hard link. */
     public void link(String path, String existing) throws IOException {
         long start = calls.begin("link", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
@@ -134,7 +134,7 @@ public final class FileTree {
         }
     }
 
-    /** Makes a symbolic link. */
+    /** Creates a symbolic link. */
     public void symlink(String path, String target) throws IOException {
         long start = calls.begin("symlink", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
@@ -144,7 +144,7 @@ public final class FileTree {
         add(start, end, place, link, true);
     }
 
-    /** Where a symbolic link points. */
+    /** Returns the target of a symbolic link. */
     public String readLink(String path) throws IOException {
         calls.clock.end(DiskCall.META, calls.begin("readlink", path), 0);
         if (existing(find(path, false), path) instanceof SymbolicLink link) {
@@ -180,9 +180,9 @@ public final class FileTree {
         throw new NotDirectoryException(path);
     }
 
-    // Whatever has a name.
+    // Files, directories and links.
 
-    /** Takes a name away, from a directory only if that is empty. What is open stays usable until it is closed. */
+    /** Removes a directory entry. A directory must be empty. An open file stays usable until it is closed. */
     public void delete(String path) throws IOException {
         long start = calls.begin("delete", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
@@ -201,7 +201,7 @@ public final class FileTree {
         calls.watches.report(place.folder(), listener -> listener.deleted(place.name()));
     }
 
-    /** Gives something another name, atomically, and in another directory if need be; what had that name is gone. */
+    /** Renames an entry atomically, possibly into another directory, and replaces an existing target. */
     public void rename(String from, String to) throws IOException {
         long start = calls.begin("rename", from);
         long end = calls.clock.end(DiskCall.META, start, 0);
@@ -220,7 +220,7 @@ public final class FileTree {
         Node node = existing(source, from);
         Node replaced = target.node();
         if (replaced == node) {
-            return; // two names of one file both stay, as POSIX has it
+            return; // POSIX keeps both names if they refer to the same file
         }
         require(source.folder(), WRITABLE, from);
         require(target.folder(), WRITABLE, to);
@@ -244,7 +244,7 @@ public final class FileTree {
         }
     }
 
-    /** Whether a path ends with a name that can be taken away; the root and the dots cannot. */
+    /** Returns whether a path ends with a removable name, rather than the root, "." or "..". */
     private static boolean isName(String path) {
         return !path.equals("/") && !endsWith(path, ".") && !endsWith(path, "..");
     }
@@ -253,7 +253,7 @@ public final class FileTree {
         return path.equals(name) || path.endsWith("/" + name);
     }
 
-    /** A failure of a call with two paths, either of which may be the reason. */
+    /** Returns the exception for a call with two paths, either of which may be the cause. */
     private static FileSystemException ofBoth(String path, String other, FileSystemException e) {
         if (e instanceof AccessDeniedException) {
             return new AccessDeniedException(path, other, null);
@@ -266,7 +266,7 @@ public final class FileTree {
                 : new FileSystemException(path, other, e.getReason());
     }
 
-    /** What is known of a file; of what a symbolic link leads to, if it is followed. */
+    /** Returns the attributes of a file. If {@code follows} is set, a symbolic link is resolved first. */
     public Attributes attributes(String path, boolean follows) throws IOException {
         calls.clock.end(DiskCall.META, calls.begin("stat", path), 0);
         Node node = existing(find(path, follows), path);
@@ -375,7 +375,7 @@ public final class FileTree {
         }
     }
 
-    /** The path from the root on, without links. */
+    /** Returns the absolute path with all links resolved. */
     public String realPath(String path, boolean follows) throws IOException {
         calls.clock.end(DiskCall.META, calls.begin("realpath", path), 0);
         Place place = find(path, follows);
@@ -383,7 +383,7 @@ public final class FileTree {
         return place.path();
     }
 
-    /** How many bytes more the files may hold. */
+    /** Returns the free space in bytes. */
     public long room() {
         long start = calls.begin("statfs", "");
         calls.clock.end(DiskCall.META, start, 0);
@@ -402,7 +402,7 @@ public final class FileTree {
         return node;
     }
 
-    /** Where a path leads that must not have been given yet. */
+    /** Resolves a path that must not exist yet. */
     private Place free(String path) throws FileSystemException {
         Place place = find(path, false);
         if (place.node() != null) {

@@ -2,9 +2,12 @@ package dev.ariadne.sim.disk;
 
 import java.util.TreeMap;
 
-/** A directory: the names that running code sees in it, and those that are certain. {@link DirectoryTree} has what happened in between. */
+/**
+ * A directory, with the entries that running code sees and the settled entries. {@link DirectoryTree} holds the
+ * operations between the two states.
+ */
 final class Folder extends Node {
-    /** What it says its size is. */
+    /** The size that a directory reports. */
     static final int BYTES = 4096;
 
     TreeMap<String, Node> visible = new TreeMap<>();

@@ -10,22 +10,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The medium below the files at one instant, and what it may do to sectors at rest: those that are certain, and that no write under way
- * is about to replace.
+ * The storage medium at one instant, and the corruption of its sectors. Only sectors at rest are eligible: those that
+ * are settled, and that no write in flight will replace.
  *
- * <p>What the last sync of a file made durable is spared. Were it damaged, nobody could tell it from a write that a power failure tore
- * before it was acknowledged (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018), so no storage could
- * be blamed for cutting it off. Any of a file that has its name only when it is complete may be hit.
+ * <p>The data of a file's last sync is exempt. Corruption there is indistinguishable from an unacknowledged write that
+ * a power loss tore (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018), so a storage
+ * engine may legitimately truncate it. The exemption does not apply to files that get their name only once they are
+ * complete.
  */
 final class Medium {
     private static final int SECTOR = SimFile.SECTOR;
 
     private final long time;
 
-    /** In order of names, then of positions. */
+    /** Ordered by file name, then by position. */
     private final List<Sector> sectors = new ArrayList<>();
 
-    /** @param complete the names that files have only when they are complete */
+    /** @param complete selects the names that files get only once they are complete */
     Medium(DirectoryTree names, Predicate<String> complete, long time) {
         this.time = time;
         for (Map.Entry<String, SimFile> entry : names.byPath(true).entrySet()) {
@@ -41,7 +42,7 @@ final class Medium {
         }
     }
 
-    /** Changes one byte in each of some sectors; returns in how many. */
+    /** Changes one byte in each of up to {@code count} sectors. Returns the number of changed sectors. */
     int rot(int count, Draws draws) {
         List<Sector> left = new ArrayList<>(sectors);
         int rotten = 0;
@@ -55,8 +56,8 @@ final class Medium {
     }
 
     /**
-     * Puts the contents of a sector in the place of another, and zeros in its own; returns whether there were two that differ. Half of the
-     * time it is the same place of another file, where they look most as if they belonged there.
+     * Copies a sector over another one and zeroes the original. Returns false if no two sectors differ. Half of the
+     * time, the target is at the same offset in another file, where the misplaced data looks most plausible.
      */
     boolean misplace(Draws draws) {
         Sector source = pick(sectors, draws);
@@ -72,7 +73,7 @@ final class Medium {
         return true;
     }
 
-    /** What a read of a range may find in the place of one of its sectors, if there is anything else to find. */
+    /** Returns wrong contents for one sector of a read, or null if no other contents are available. */
     @Nullable
     Misread misread(SimFile file, long position, int length, Draws draws) {
         List<Sector> inside = sectors.stream()
@@ -98,7 +99,7 @@ final class Medium {
         return from.isEmpty() ? null : from.get(share);
     }
 
-    /** What a read finds from an offset on, in the place of what is there. */
+    /** The wrong bytes that a read returns, starting at an offset. */
     static final class Misread {
         private final int offset;
         private final byte[] found;
@@ -123,7 +124,7 @@ final class Medium {
             return (int) Math.min(SECTOR, file.certainSize() - from());
         }
 
-        /** What running code sees, which may not have seen damage yet; with zeros up to a whole sector. */
+        /** Returns the sector as running code sees it, padded with zeros. Recent corruption may not be visible yet. */
         byte[] seen() {
             return Arrays.copyOf(file.visible().read(from(), length()), SECTOR);
         }

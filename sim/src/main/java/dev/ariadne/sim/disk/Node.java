@@ -5,11 +5,11 @@ import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a name of a disk can stand for. */
+/** A file, directory or symbolic link. */
 abstract class Node {
     private static final Stamps NONE = new Stamps(0, 0, 0, 0755);
 
-    /** Tells nodes apart, and orders them by age. */
+    /** Identifies the node. Older nodes have lower IDs. */
     final long id;
 
     private Stamps stamps = NONE;
@@ -17,7 +17,7 @@ abstract class Node {
     /** The extended attributes. Like times and permissions, they survive a power failure. */
     ImmutableSortedMap<String, byte[]> userAttributes = ImmutableSortedMap.of();
 
-    /** What the stamps were before each call that may still be undone, in order of time. */
+    /** The stamps before each call that a crash may still undo, in order of time. */
     private List<Before> before = List.of();
 
     private record Before(long end, Stamps stamps) {}
@@ -26,7 +26,7 @@ abstract class Node {
         this.id = id;
     }
 
-    /** A copy in its own right, of a directory one without names. */
+    /** Returns an independent copy. The copy of a directory has no entries. */
     abstract Node copy();
 
     final <N extends Node> N sameStamps(N copy) {
@@ -41,7 +41,7 @@ abstract class Node {
         return stamps;
     }
 
-    /** Sets the stamps with a call that ends at a time; no crash comes before {@code now} any more. */
+    /** Sets the stamps in a call that ends at {@code end}. No crash can precede {@code now} any more. */
     final void stamp(long now, long end, Stamps next) {
         if (before.isEmpty()) {
             before = new ArrayList<>();
@@ -51,7 +51,7 @@ abstract class Node {
         stamps = next;
     }
 
-    /** Undoes stamps of calls that were not over at the time of a crash. */
+    /** Undoes the stamps of calls that had not finished at the time of a crash. */
     final void unstampAfter(long time) {
         for (int i = before.size() - 1; i >= 0 && before.get(i).end > time; i--) {
             stamps = before.get(i).stamps;

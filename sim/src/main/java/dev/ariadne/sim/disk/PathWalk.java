@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a path name by name, as POSIX has it: symbolic links on the way always, the last one only if asked. */
+/**
+ * Resolves a path one name at a time, as POSIX specifies. Intermediate symbolic links are always followed, and a final
+ * link only on request.
+ */
 final class PathWalk {
-    /** Why a path fails that goes through a file. */
+    /** The error for a path that leads through a file. */
     static final String NO_DIRECTORY = "Not a directory";
 
-    /** Why one fails that never ends. */
+    /** The error for a cycle of symbolic links. */
     static final String LOOP = "Too many levels of symbolic links or unable to access attributes of symbolic link";
 
     private static final int LINKS_MAX = 40;
@@ -30,7 +33,7 @@ final class PathWalk {
     /** The names that are left, the next one first. */
     private final ArrayDeque<String> left = new ArrayDeque<>();
 
-    /** The directories passed, from the root to where the walk is. */
+    /** The directories from the root to the current one. */
     private final List<Step> trail = new ArrayList<>();
 
     private int links;
@@ -41,12 +44,12 @@ final class PathWalk {
     private record Step(String name, Folder folder) {}
 
     /**
-     * Where a path leads.
+     * A resolved path.
      *
-     * @param folder has, or would have, the last name; the root where that is all there is
+     * @param folder the directory that contains, or would contain, the last name; the root if the path is the root
      * @param name the last name; empty for the root
-     * @param node what has that name, if anything
-     * @param path the same place without links, from the root on
+     * @param node the node with that name, if any
+     * @param path the absolute path without links
      */
     record Place(Folder folder, String name, @Nullable Node node, String path) {}
 
@@ -57,7 +60,10 @@ final class PathWalk {
         trail.add(new Step("", names.root));
     }
 
-    /** Goes from a working directory; throws where a directory on the way is missing or is none. */
+    /**
+     * Resolves a path against a working directory. Throws if an intermediate component is missing or is not a
+     * directory.
+     */
     static Place find(DirectoryTree names, String workingDirectory, String path, boolean followsLast, boolean isChecked)
             throws FileSystemException {
         PathWalk walk = new PathWalk(names, path, followsLast);
@@ -116,7 +122,7 @@ final class PathWalk {
         push(link.target);
     }
 
-    /** Puts the names of a path before those that are left. */
+    /** Prepends the names of a path to the remaining names. */
     private void push(String more) {
         for (String name : Lists.reverse(Splitter.on('/').splitToList(more))) {
             if (!name.isEmpty() && !name.equals(".")) {

@@ -19,13 +19,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files behind a blocking API, on a disk that may fail and lose power; see the package for what survives. Programs written for the
- * simulator use one flat directory, its root; {@link #tree} has all others.
+ * A simulated disk with a blocking file API. Calls may fail and the disk may lose power; the package documentation
+ * describes which data survives. Programs written for the simulator use only the root directory, and {@link #tree}
+ * gives access to all directories.
  *
- * <p>Code under test runs ahead of the world under a {@link Cursor}. Each call starts at the cursor, moves it on by the time the call
- * takes, and stamps its effect with both ends. {@link #crash} undoes what was not done by then, so every instant inside a job is a
- * crash point. The stamps never go back: two jobs that use the disk at once are a mistake and found here, unless {@link
- * DiskRules#isShared}.
+ * <p>Code under test runs ahead of the world's clock, under a {@link Cursor}. Each call starts at the cursor's time,
+ * advances the cursor by its duration, and stamps its effect with both times. {@link #crash} undoes all later effects,
+ * so every instant inside a job is a crash point. The stamps must never decrease: the disk rejects concurrent use by
+ * two jobs, unless {@link DiskRules#isShared} is set.
  */
 public final class SimDisk {
     /** The largest file of the flat API. Files of a {@link FileTree} may be larger. */
@@ -39,10 +40,10 @@ public final class SimDisk {
 
     private long lostByPower;
 
-    /** What was durable before a wipe; null if there was none. */
+    /** The durable state before a wipe; null if the disk was not wiped. */
     private @Nullable SimDisk wiped;
 
-    /** A new, empty disk; {@code id} keys its draws. */
+    /** Creates an empty disk. {@code id} is the key of its random streams. */
     public SimDisk(World world, long id, DiskTiming timing) {
         faults = new DiskFaults(world);
         clock = new DiskClock(world, timing, faults, world.draws("disk.latency", id));
@@ -51,7 +52,7 @@ public final class SimDisk {
         transfers = new Transfers(calls);
     }
 
-    /** A fork of a disk. */
+    /** Creates a fork of a disk. */
     private SimDisk(SimDisk origin) {
         faults = new DiskFaults(origin.calls.world);
         calls = new DiskCalls(origin.calls, faults);
@@ -77,12 +78,15 @@ public final class SimDisk {
         return calls.model();
     }
 
-    /** Gives the disk a clock for the times that it keeps of files; without one they are zero. */
+    /** Sets the clock for file times. Without a clock, they are zero. */
     public void tellTime(LongSupplier millisOfDay) {
         calls.timeOfDay = millisOfDay;
     }
 
-    /** Says which names files have only when they are complete, so that nobody takes damage at their end for a write cut short. */
+    /**
+     * Selects the names that files get only once they are complete. Corruption at the end of such a file cannot be
+     * mistaken for a torn write.
+     */
     public void completeFiles(Predicate<String> names) {
         transfers.complete = names;
     }
@@ -94,20 +98,20 @@ public final class SimDisk {
     }
 
     /**
-     * Takes the disk out of a machine that is down: until it is attached again, calls take no time and never fail, for whoever sets the
-     * machine up or looks into it.
+     * Detaches the disk from a machine that is down, for setup or inspection. Until it is attached again, calls take no
+     * time and never fail.
      */
     public void detach() {
         clock.detach();
     }
 
-    /** Something to do with a disk. */
+    /** An operation on a disk. */
     @FunctionalInterface
     public interface Access<T> {
         T run() throws IOException;
     }
 
-    /** Lets a test write or read while the machine may run: the calls take no time and never fail for a fault. */
+    /** Lets a test read or write even while the machine runs. The calls take no time, and faults do not affect them. */
     public <T> T aside(Access<T> access) {
         Cursor attached = clock.takeCursor();
         try {
@@ -119,14 +123,14 @@ public final class SimDisk {
         }
     }
 
-    /** All directories, as code sees them whose working directory is the given one. */
+    /** Returns a view of all directories with the given working directory. */
     public FileTree tree(String workingDirectory) {
         return new FileTree(calls, transfers, workingDirectory);
     }
 
-    // What code under test calls that uses the root alone.
+    // The API for code under test that uses only the root directory.
 
-    /** Creates an empty file, open for reading and writing. Fails where the name is taken. */
+    /** Creates an empty file, open for reading and writing. Fails if the name exists. */
     public DiskFile create(String name) throws IOException {
         long start = calls.begin("create", name);
         long end = clock.end(DiskCall.META, start, 0);
@@ -148,7 +152,7 @@ public final class SimDisk {
         return new DiskFile(calls, transfers, existing(name), name, FILE_BYTES_MAX);
     }
 
-    /** Gives a file another name, atomically; a file that had that name is gone. */
+    /** Renames a file atomically, and replaces an existing target. */
     public void rename(String from, String to) throws IOException {
         long start = calls.begin("rename", from);
         long end = clock.end(DiskCall.META, start, 0);
@@ -180,12 +184,12 @@ public final class SimDisk {
         throw new NoSuchFileException(name);
     }
 
-    // What the simulation does with the disk.
+    // Methods for the simulator.
 
     /**
-     * Crashes at a time not before the world's. The process is gone; what survives is visible to the next incarnation.
+     * Applies a crash at a time that is not before the world's. The next incarnation sees the surviving data.
      *
-     * @param draws choose among the outcomes of a power failure
+     * @param draws chooses among the outcomes of a power loss
      */
     public void crash(long time, Crash crash, Draws draws) {
         Survival survival = new Survival(draws);
@@ -193,19 +197,22 @@ public final class SimDisk {
         lostByPower += survival.lost();
     }
 
-    /** How many writes of a sector, changes of a length and of names power failures have taken that could be seen before. */
+    /**
+     * Returns the number of visible sector writes, length changes and directory operations that power losses have
+     * discarded.
+     */
     public long lostByPower() {
         return lostByPower;
     }
 
-    /** What the last power failure took of each file, in words; empty where the trace is not told. */
+    /** Describes each file's losses in the last power loss. Empty unless the run is traced. */
     public List<String> lostLast() {
         return Collections.unmodifiableList(calls.lost);
     }
 
     /**
-     * Puts an empty medium in the place of this one, of which nothing ever comes back. The process must be down; until it is started
-     * again, calls take no time and never fail, so that whoever sets the machine up can prepare its disk.
+     * Permanently replaces the medium with an empty one. The process must be down. Until it restarts, calls take no
+     * time and never fail, so that setup code can prepare the disk.
      */
     public void replace() {
         calls.erase();
@@ -214,8 +221,9 @@ public final class SimDisk {
     }
 
     /**
-     * What is certain at a time not before the world's: the worst that a power failure then could leave of an undamaged medium. Recovery
-     * can really run on it; its calls take no time. Of a medium that was wiped it is what was durable before, for as long as it is empty.
+     * Returns the state that is guaranteed to be durable at a time that is not before the world's. This is the result
+     * of the worst possible power loss on an uncorrupted medium. Recovery code can run on the returned disk, whose
+     * calls take no time. While a wiped medium is still empty, the result is its durable state before the wipe.
      */
     public SimDisk durableAt(long time) {
         SimDisk before = wiped;
@@ -228,7 +236,10 @@ public final class SimDisk {
         return worst;
     }
 
-    /** The same as {@link #durableAt}, only to be read, and only until this disk is used again; so it need not be copied. */
+    /**
+     * Like {@link #durableAt}, but without a copy. The view is read-only, and is valid only until this disk is used
+     * again.
+     */
     public DurableView durableView(long time) {
         SimDisk before = wiped;
         if (before != null && names.isEmpty()) {
@@ -244,16 +255,19 @@ public final class SimDisk {
         return new DurableView(files);
     }
 
-    /** A copy in its own right, to try out what this disk shall be spared. Calls on it take no time and never fail. */
+    /**
+     * Returns an independent copy, for experiments that must not affect this disk. Its calls take no time and never
+     * fail.
+     */
     public SimDisk fork() {
         return new SimDisk(this);
     }
 
-    // Damage to the medium. What may be hit is told in Medium.
+    // Corruption. Medium defines which sectors are eligible.
 
     /**
-     * Lets sectors rot, chosen by chance: one byte of each changes. Jobs that have begun do not see it yet. Returns how many there were
-     * to hit.
+     * Changes one byte in each of the given number of random sectors. Jobs that have already begun do not see the
+     * change. Returns the number of sectors that were corrupted.
      */
     public int rot(int sectors, Draws draws) {
         calls.settle();
@@ -262,8 +276,9 @@ public final class SimDisk {
     }
 
     /**
-     * Finds that a sector was once written to the place of another, chosen by chance: there its contents are, and its own place is as
-     * though nothing had been written. Jobs that have begun do not see it yet. Returns whether there was one to hit.
+     * Simulates an earlier misdirected write: a random sector's contents replace those of another sector, and its own
+     * location appears unwritten. Jobs that have already begun do not see the change. Returns whether there was an
+     * eligible sector.
      */
     public boolean misplace(Draws draws) {
         calls.settle();
@@ -271,14 +286,17 @@ public final class SimDisk {
         return transfers.medium(calls.world.now()).misplace(draws);
     }
 
-    /** Empties the medium. The process must be down. Unlike {@link #replace}, it counts as damage. */
+    /** Empties the medium. The process must be down. Unlike {@link #replace}, this counts as corruption. */
     public void wipe() {
         SimDisk before = durableAt(calls.world.now());
         calls.erase();
         wiped = before;
     }
 
-    /** All that was once durable and is no longer on the medium. What is written or deleted since is no damage. */
+    /**
+     * Returns the ranges that were once durable and are no longer on the medium, except those that have since been
+     * overwritten or deleted.
+     */
     public List<Damage> damage() {
         calls.settle();
         SimDisk before = wiped;
@@ -292,19 +310,19 @@ public final class SimDisk {
     }
 
     /**
-     * A number that grows whenever {@link #durableAt} may give something new; between equal numbers an oracle can keep what it
-     * derived. Meant to be asked with times that do not go back.
+     * Returns a number that increases whenever the result of {@link #durableAt} may have changed, so that oracles can
+     * cache their results. The times of successive calls should not decrease.
      */
     public long durableVersion(long time) {
         return calls.durableVersion(time);
     }
 
-    /** How many reads, writes, truncations and syncs code under test has made, failed ones included. */
+    /** Returns the number of reads, writes, truncations and syncs by code under test, including failed ones. */
     public long completions() {
         return clock.completions();
     }
 
-    /** A hash of all that is visible. */
+    /** Returns a hash of the visible state. */
     public long digest() {
         long digest = 0;
         for (var entry : names.byPath(false).entrySet()) {
@@ -315,7 +333,7 @@ public final class SimDisk {
         return digest;
     }
 
-    /** What goes wrong with its calls. */
+    /** Returns the faults of this disk's calls. */
     public DiskFaults faults() {
         return faults;
     }

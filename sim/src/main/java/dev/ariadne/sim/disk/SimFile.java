@@ -10,24 +10,27 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a file: what is certain, the changes since in order, and what the running code sees, which is the one with all of
- * the other applied.
+ * The contents of a file: the certain (settled) data, which survives any crash, the ordered changes since then, and the
+ * visible data, which is the certain data with all changes applied.
  */
 final class SimFile extends Node {
     static final int SECTOR = 512;
     private static final int PAGE = 4096;
 
-    /** What the code that ran sees, {@link #size} bytes and then zeros. */
+    /** The data that running code sees: {@link #size} bytes, followed by zeros. */
     private SparseBytes visible = new SparseBytes();
 
     private long size;
 
-    /** What survives anything. Bytes from {@link #certainSize} on may be anything: they wait for a length. */
+    /**
+     * The data that survives any crash. Bytes from {@link #certainSize} on are arbitrary until a durable length covers
+     * them.
+     */
     private SparseBytes certain = new SparseBytes();
 
     private long certainSize;
 
-    /** Not yet certain, in order of time; what a sync has decided comes before what none has. */
+    /** The unsettled changes, in order of time. Those that a sync has decided come first. */
     private List<Change.OfFile> changes = new ArrayList<>();
 
     /** Changes before this index are decided. */
@@ -36,13 +39,13 @@ final class SimFile extends Node {
     /** The number of changes at the end of {@link #changes} that {@link #takeNewChanges} has not returned yet. */
     private int newChanges;
 
-    /** What of it the medium has lost. */
+    /** The file's corrupted bytes. */
     private DamageLedger ledger = new DamageLedger();
 
-    /** Where the bytes begin that became certain with the last sync. */
+    /** The offset of the first byte that the last sync made certain. */
     private long tail;
 
-    /** What came with it was decided then. */
+    /** The time at which the changes of that sync were decided. */
     private long tailDecidedAt;
 
     /** The memory of the file's mappings; null if it has none. */
@@ -70,8 +73,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * The file as it would be settled at a time on an undamaged medium: this one if that is no other. Only {@link #readCertain} makes
-     * sense of it.
+     * Returns the file as it would be settled at a time on an uncorrupted medium, or this object if there is no
+     * difference. Only {@link #readCertain} is meaningful on the result.
      */
     SimFile settledAt(long time) {
         boolean settles = !changes.isEmpty()
@@ -90,17 +93,17 @@ final class SimFile extends Node {
         return copy;
     }
 
-    /** Fills the buffer with what is certain from a position on, which is within {@link #certainSize}. */
+    /** Fills the buffer with certain data, starting at a position within {@link #certainSize}. */
     void readCertain(long position, ByteBuffer into) {
         certain.read(position, into, into.remaining());
     }
 
-    /** Whether something done to it may still be lost. */
+    /** Returns whether a change may still be lost. */
     boolean isUnsettled() {
         return !changes.isEmpty();
     }
 
-    /** Whether a sync has decided what becomes of something that is not settled yet. */
+    /** Returns whether a sync has decided a change that is not settled yet. */
     boolean isDecided() {
         return decided > 0;
     }
@@ -179,7 +182,10 @@ final class SimFile extends Node {
         return Math.min(size, SparseBytes.NEAR_BYTES) + visible.farBytes();
     }
 
-    /** When the last change began that gave it another length and has met no sync; {@link Long#MIN_VALUE} if there is none. */
+    /**
+     * Returns the start time of the last unsynced change of length, or {@link Long#MIN_VALUE} if there has been no such
+     * change.
+     */
     long resizedAt() {
         for (int i = changes.size() - 1; i >= decided; i--) {
             Change.OfFile change = changes.get(i);
@@ -190,7 +196,7 @@ final class SimFile extends Node {
         return Long.MIN_VALUE;
     }
 
-    /** Decides the fate of all changes that have met no sync. Returns whether there was any. */
+    /** Decides all undecided changes. Returns whether there were any. */
     boolean sync(long at, boolean held) {
         boolean any = decided < changes.size();
         for (; decided < changes.size(); decided++) {
@@ -199,7 +205,7 @@ final class SimFile extends Node {
         return any;
     }
 
-    /** Writes back what was done long enough ago. Returns whether there was any. */
+    /** Writes back the changes that are due. Returns whether there were any. */
     boolean writeBack(DiskRules rules, long now) {
         int before = decided;
         while (decided < changes.size() && rules.writtenBackAt(changes.get(decided).end) <= now) {
@@ -208,7 +214,7 @@ final class SimFile extends Node {
         return decided > before;
     }
 
-    /** Makes certain what is durable at a time that no crash can precede any more. */
+    /** Settles the changes that are durable at a time that no crash can precede any more. */
     void settle(long time) {
         int durable = 0;
         while (durable < changes.size() && changes.get(durable).isDurableAt(time)) {
@@ -224,7 +230,10 @@ final class SimFile extends Node {
         }
     }
 
-    /** As {@link #settle}, where a failed sync left changes that become certain only sector by sector, with later writes. */
+    /**
+     * Like {@link #settle}, after a failed sync. The affected sectors become certain one by one, as later writes
+     * replace them.
+     */
     private void settleAroundDoomed(long time) {
         int limit = changes.size();
         while (limit > 0 && !changes.get(limit - 1).isDurableAt(time)) {
@@ -268,7 +277,7 @@ final class SimFile extends Node {
         changes = rest;
     }
 
-    /** Undoes what was not done at the time of a crash. What remains is the page cache. */
+    /** Undoes the changes that had not finished at the time of a crash. The remaining changes are the page cache. */
     void undoAfter(long time) {
         int done = changes.size();
         while (done > 0 && changes.get(done - 1).end > time) {
@@ -326,7 +335,7 @@ final class SimFile extends Node {
                 limit == sizeAfter);
     }
 
-    /** Loses power, after {@link #undoAfter}: chooses what survives, and that is certain from now on. */
+    /** Applies a power loss, after {@link #undoAfter}: chooses the surviving changes and makes them certain. */
     void losePower(long time, Survival survival) {
         SectorIndex sectors = new SectorIndex(changes, certain);
         int[] count = new int[sectors.size()];
@@ -370,7 +379,9 @@ final class SimFile extends Node {
         size = certainSize;
     }
 
-    /** Loses power, after {@link #undoAfter}, and takes the contents that a {@link LinuxFileSystem} has recovered. */
+    /**
+     * Applies a power loss, after {@link #undoAfter}, with the contents that a {@link LinuxFileSystem} has recovered.
+     */
     void recover(SparseBytes contents, long length) {
         changes.forEach(this::lowerTail);
         changes.clear();
@@ -387,26 +398,26 @@ final class SimFile extends Node {
         ledger.overwritten(from, to);
     }
 
-    // Damage.
+    // Corruption.
 
-    /** Keeps track of what the last sync made certain: of all that it decided, the first byte. */
+    /** Tracks the lowest offset among the changes that the last sync made certain. */
     private void noteTail(Change.OfFile change) {
         boolean isNewSync = change.decidedAt() > tailDecidedAt;
         tail = isNewSync && change.bytes != null ? change.offset : Math.min(tail, change.offset);
         tailDecidedAt = change.decidedAt();
     }
 
-    /** As {@link #noteTail}, for what became certain without a sync of its own. */
+    /** Like {@link #noteTail}, for a change that became certain without a sync of its own. */
     private void lowerTail(Change.OfFile change) {
         tail = Math.min(tail, change.offset);
     }
 
-    /** Where the bytes begin that became certain with the last sync. */
+    /** Returns the offset of the first byte that the last sync made certain. */
     long tail() {
         return tail;
     }
 
-    /** Whether a sector is on the medium for certain, and nothing done until a time is to replace it. */
+    /** Returns whether a sector is certain, and no change up to the given time will replace it. */
     boolean isAtRest(long sector, long time) {
         for (Change.OfFile change : changes) {
             if (change.start <= time && change.firstSector() <= sector && sector < change.sectorLimit()) {
@@ -416,12 +427,12 @@ final class SimFile extends Node {
         return true;
     }
 
-    /** The byte that the medium has for certain, damaged or not. */
+    /** Returns the certain byte on the medium, which may be corrupted. */
     byte certain(long position) {
         return certain.at(position);
     }
 
-    /** Changes a byte on the medium; what was to be there is remembered. */
+    /** Corrupts a byte on the medium, and remembers its original value. */
     void damage(long time, long position, byte becomes) {
         ledger.damaged(time, position, certain.at(position), becomes);
         certain.put(position, becomes);
@@ -431,19 +442,22 @@ final class SimFile extends Node {
         return !ledger.isEmpty();
     }
 
-    /** Lets the running code see damage of until a time. Returns when the first is that it does not see yet. */
+    /**
+     * Makes the corruption up to a time visible to running code. Returns the time of the first corruption that is still
+     * invisible.
+     */
     long showDamage(long time) {
         return ledger.show(time, visible, size, changes, position -> refresh(position, position + 1));
     }
 
-    /** Puts right what is damaged, in a file of which nothing waits to become certain. */
+    /** Restores the corrupted bytes. The file must have no unsettled changes. */
     void repair() {
         ledger.restore(certain);
         ledger.restore(visible);
         ledger = new DamageLedger();
     }
 
-    /** Adds the ranges that are damaged. */
+    /** Adds the corrupted ranges to the list. */
     void damage(String name, List<Damage> all) {
         ledger.describe(name, all);
     }

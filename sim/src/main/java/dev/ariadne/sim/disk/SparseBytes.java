@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Bytes by position, zero wherever nothing was written. It takes the room of what was written, not of its length, and copies share all
- * that neither has changed since.
+ * A sparse byte array in which unwritten bytes are zero. Its memory use depends on the data written rather than on its
+ * length, and copies share unchanged chunks.
  */
 final class SparseBytes {
     private static final int CHUNK_BITS = 16;
     private static final int CHUNK = 1 << CHUNK_BITS;
 
-    /** Larger images are hashed by what was written to them. */
+    /** For larger images, only the written parts are hashed. */
     private static final int HASHED_WHOLE_MAX = 1 << 24;
 
     /** The length of the part that is held in {@link #chunks}. */
@@ -27,10 +27,10 @@ final class SparseBytes {
     /** Replaces every chunk that is filled with zeros, so that preallocated files need little memory. It is never changed. */
     private static final byte[] FULL_OF_ZEROS = new byte[CHUNK];
 
-    /** Pieces of up to {@link #CHUNK} bytes; what one lacks at its end is zero. */
+    /** Chunks of up to {@link #CHUNK} bytes. The bytes beyond the end of a short chunk are zero. */
     private byte[][] chunks = {};
 
-    /** Which chunks another image may have too, so that they must not be changed. */
+    /** Marks the chunks that another image may share, which must be copied before a change. */
     private boolean[] shared = {};
 
     /** The chunks beyond {@link #NEAR_BYTES}, by index. Copies do not share them. */
@@ -77,7 +77,7 @@ final class SparseBytes {
         own(position >> CHUNK_BITS, offset + 1)[offset] = value;
     }
 
-    /** Puts the next {@code count} bytes from a position on into a buffer. */
+    /** Copies {@code count} bytes, starting at a position, into a buffer. */
     void read(long position, ByteBuffer into, int count) {
         for (long from = position, to = position + count; from < to; ) {
             int offset = (int) (from & (CHUNK - 1));
@@ -98,7 +98,9 @@ final class SparseBytes {
         return bytes.array();
     }
 
-    /** Writes the bytes from {@code offset} on to the positions from the one and before the other. */
+    /**
+     * Copies the array, starting at {@code offset}, to the range from {@code from} inclusive to {@code to} exclusive.
+     */
     void write(long from, long to, byte[] bytes, int offset) {
         for (long at = from; at < to; ) {
             int inChunk = (int) (at & (CHUNK - 1));
@@ -121,7 +123,7 @@ final class SparseBytes {
         }
     }
 
-    /** Puts zeros to the positions from the one and before the other. */
+    /** Zeroes the range from {@code from} inclusive to {@code to} exclusive. */
     void clear(long from, long to) {
         for (long at = from; at < to && at >> CHUNK_BITS < chunks.length; ) {
             int index = (int) (at >> CHUNK_BITS);
@@ -147,12 +149,15 @@ final class SparseBytes {
         }
     }
 
-    /** Puts zeros to all positions from one on. */
+    /** Zeroes all positions from {@code size} on. */
     void cut(long size) {
         clear(size, Long.MAX_VALUE);
     }
 
-    /** A hash of the first bytes; the same as of an array up to a size that few files reach. */
+    /**
+     * Hashes the first {@code size} bytes. Up to {@link #HASHED_WHOLE_MAX} bytes, the result equals the hash of a plain
+     * array.
+     */
     long hash(long size) {
         if (size <= HASHED_WHOLE_MAX) {
             boolean isWhole = chunks.length > 0 && chunks[0].length >= size;
@@ -170,7 +175,7 @@ final class SparseBytes {
         return Mixer.mix(hash);
     }
 
-    /** A chunk that may be changed, of a length at least. */
+    /** Returns an unshared chunk of at least the given length. */
     private byte[] own(long number, int length) {
         if (number >= NEAR_CHUNKS) {
             far.remove(number, FULL_OF_ZEROS);

@@ -9,12 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-/** The calls that read and change the contents of files, and the faults they meet. */
+/** The calls that read and change the contents of files, including the effects of faults on them. */
 final class Transfers {
     private final DiskCalls calls;
     private final DiskClock clock;
 
-    /** Which names files have only when they are complete. */
+    /** Selects the names that files get only once they are complete. */
     Predicate<String> complete = name -> false;
 
     Transfers(DiskCalls calls) {
@@ -22,7 +22,7 @@ final class Transfers {
         clock = calls.clock;
     }
 
-    /** The medium as it is at a time. */
+    /** Returns the state of the medium at the given time. */
     Medium medium(long time) {
         return new Medium(calls.names, complete, time);
     }
@@ -51,7 +51,7 @@ final class Transfers {
         return count;
     }
 
-    /** Lets a read find one sector of another place, where that is safe. */
+    /** Replaces one sector of a read with data from a wrong location, if a sector is eligible. */
     private void misdirect(SimFile file, long position, ByteBuffer read, long start) {
         Medium.Misread misread = medium(start)
                 .misread(file, position, read.remaining(), calls.world.draws("disk.misdirect", calls.diskId, start));
@@ -93,7 +93,7 @@ final class Transfers {
         return count;
     }
 
-    /** How many bytes of a write there is room for; at least one. */
+    /** Returns how many bytes of a write fit on the disk, which is at least one. */
     private int fitting(SimFile file, String name, long position, int count, long start) throws DiskFullException {
         long room = clock.room(start, calls::used);
         long limit = room == Long.MAX_VALUE ? Long.MAX_VALUE : file.size() + room;
@@ -103,7 +103,7 @@ final class Transfers {
         return (int) Math.min(count, limit - position);
     }
 
-    /** How many of the bytes of a call are transferred that does not transfer all. */
+    /** Returns the number of bytes that a short read or write transfers. */
     private int part(int bytes, long start) {
         return 1 + calls.world.draws("disk.part", calls.diskId, start).nextInt(bytes - 1);
     }

@@ -13,13 +13,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
-/** The disk against its naive twin: small scripts, every crash instant, several outcomes of each. */
+/**
+ * Compares the disk with a naive reference model, for small scripts, every crash instant and several outcomes of each.
+ */
 class CrashPropertyTest {
     private static final int SIZE_MAX = 4 * 512;
 
     @Tag("live")
     @Property(seed = "31", tries = 300)
-    void a_crash_leaves_what_the_rules_allow_in_many_more_scripts(@ForAll long seed) throws IOException {
+    void crash_outcomes_match_the_reference_model_in_many_more_scripts(@ForAll long seed) throws IOException {
         a_crash_at_any_instant_leaves_what_the_rules_allow(seed);
     }
 
@@ -56,7 +58,9 @@ class CrashPropertyTest {
         }
     }
 
-    /** One call of a script, on the disk and on its twin. Positions are aligned half of the time: some bugs need that. */
+    /**
+     * Makes one call on both the disk and the model. Half of the positions are aligned, because some bugs need that.
+     */
     private static void call(DiskRig rig, DiskFile file, Draws draws, NaiveFile twin) throws IOException {
         long start = rig.now();
         int position = draws.nextInt(SIZE_MAX);

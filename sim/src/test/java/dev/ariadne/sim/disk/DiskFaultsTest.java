@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What may befall calls of a disk. */
+/** Tests the faults of disk calls. */
 class DiskFaultsTest {
     private static final long FOREVER = Long.MAX_VALUE;
 
@@ -27,7 +27,7 @@ class DiskFaultsTest {
     // A full disk.
 
     @Test
-    void a_full_disk_takes_what_fits_and_then_nothing() throws IOException {
+    void full_disk_accepts_the_bytes_that_fit_and_then_rejects_writes() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fill(rig.now(), FOREVER, 4);
         ByteBuffer bytes = buffer("123456");
@@ -43,7 +43,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void what_is_there_may_be_written_over_on_a_full_disk_and_synced() throws IOException {
+    void full_disk_allows_overwrites_and_syncs() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fill(rig.now(), FOREVER, 0);
         assertThat(file.write(1, buffer("xyz"))).as("up to the end of the file").isEqualTo(2);
@@ -52,7 +52,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void deleting_and_cutting_off_make_room() throws IOException {
+    void deletion_and_truncation_free_space() throws IOException {
         rig.file("old", ascii("123456789"));
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fill(rig.now(), FOREVER, 0);
@@ -65,7 +65,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void there_is_room_again_when_the_window_is_over() throws IOException {
+    void space_is_available_again_after_the_fault_window() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         DiskFault full = disk.faults().fill(rig.now(), rig.now() + 1, 0);
         assertThatExceptionOfType(DiskFullException.class).isThrownBy(() -> file.write(3, buffer("x")));
@@ -74,7 +74,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void a_crash_before_the_first_call_of_a_window_lets_it_begin_anew() throws IOException {
+    void crash_before_the_first_call_of_a_window_resets_the_window() throws IOException {
         DiskFile file = rig.file("f", ascii(""));
         long before = rig.now();
         file.write(0, buffer("1234567"));
@@ -85,10 +85,10 @@ class DiskFaultsTest {
         assertThat(disk.open("f").write(0, buffer("123456"))).isEqualTo(5);
     }
 
-    // Transfers of a part.
+    // Partial transfers.
 
     @Test
-    void a_short_write_says_how_much_it_wrote() throws IOException {
+    void short_write_returns_the_number_of_bytes_written() throws IOException {
         DiskFile file = rig.file("f", ascii(""));
         DiskFault shorts = disk.faults().shorten(DiskCall.WRITE, rig.now(), FOREVER, 2, false);
         for (int i = 0; i < 2; i++) {
@@ -104,7 +104,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void a_torn_write_fails_after_a_part() throws IOException {
+    void torn_write_fails_after_a_partial_transfer() throws IOException {
         DiskFile file = rig.file("f", ascii(""));
         disk.faults().shorten(DiskCall.WRITE, rig.now(), FOREVER, 1, true);
         assertThatIOException()
@@ -114,7 +114,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void a_short_read_gives_a_part() throws IOException {
+    void short_read_returns_some_of_the_bytes() throws IOException {
         DiskFile file = rig.file("f", filled(100, 'x'));
         disk.faults().shorten(DiskCall.READ, rig.now(), FOREVER, 1, false);
         ByteBuffer into = ByteBuffer.allocate(200);
@@ -134,7 +134,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void only_transfers_can_be_short_and_only_writes_thrown() {
+    void only_transfers_can_be_short_and_only_short_writes_can_throw() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> disk.faults().shorten(DiskCall.SYNC, 0, 1, 1, false))
                 .withMessage("a SYNC call transfers nothing");
@@ -170,7 +170,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void a_stall_that_is_frozen_lets_no_call_end_in_any_run() throws IOException {
+    void frozen_stall_blocks_calls_permanently() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         rig.catchUp();
         disk.faults().stall(rig.now(), rig.now() + 10);
@@ -181,7 +181,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void an_aim_at_any_call_counts_them_all() throws IOException {
+    void trigger_without_a_call_kind_counts_all_calls() throws IOException {
         TreeSet<Long> told = new TreeSet<>();
         disk.faults().aim(null, rig.now(), 3, 0, told::add);
         DiskFile file = disk.create("f");
@@ -192,7 +192,7 @@ class DiskFaultsTest {
     }
 
     @Test
-    void a_fault_to_come_spares_calls_before_it_and_meets_those_after() throws IOException {
+    void future_fault_affects_only_later_calls() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         long from = rig.now() + 10 * DiskRig.WRITE;
         disk.faults().fail(DiskCall.WRITE, from, FOREVER, 1);

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A disk with a cursor to drive it, for scripts. Every call takes time that is easy to tell. */
+/** A disk and a cursor for running scripts. Every call has an easily predictable duration. */
 final class DiskRig {
     static final long META = 10;
     static final long WRITE = 100;
@@ -48,7 +48,7 @@ final class DiskRig {
         cursor.open(time, time);
     }
 
-    /** What one of many power failures would leave. */
+    /** Returns a fork with one of the possible outcomes of a power loss. */
     SimDisk tryPowerFailure(long time, long outcome) {
         SimDisk fork = disk.fork();
         fork.crash(time, Crash.POWER_FAILURE, world.draws("try", outcome));

@@ -19,7 +19,7 @@ import java.nio.file.NotDirectoryException;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Directories, links and what rules a file system adds. */
+/** Tests directories, links and the rules that a file system adds. */
 class FileTreeTest {
     private static final int OUTCOMES = 200;
     private static final long SECOND = 1_000_000_000;
@@ -70,7 +70,7 @@ class FileTreeTest {
     }
 
     @Test
-    void directories_move_with_all_they_hold_but_not_into_themselves() throws IOException {
+    void directory_moves_with_its_contents_but_not_into_itself() throws IOException {
         tree.createDirectory("/a", 0755);
         tree.createDirectory("/b", 0755);
         create("/a/f", "x");
@@ -100,7 +100,7 @@ class FileTreeTest {
     }
 
     @Test
-    void symbolic_links_are_followed_on_the_way_and_at_the_end_if_asked() throws IOException {
+    void intermediate_links_are_always_followed_and_final_links_on_request() throws IOException {
         tree.createDirectory("/d", 0755);
         create("/d/f", "x");
         tree.symlink("/l", "d");
@@ -118,7 +118,7 @@ class FileTreeTest {
     }
 
     @Test
-    void times_are_those_of_the_clock_on_the_wall_and_a_crash_takes_back_what_was_not_done() throws IOException {
+    void file_times_follow_the_wall_clock_and_a_crash_undoes_unfinished_updates() throws IOException {
         long[] clock = {1000};
         disk.tellTime(() -> clock[0]);
         DiskFile file = create("/f", "x");
@@ -130,7 +130,7 @@ class FileTreeTest {
         assertThat(tree.attributes("/f", true).stamps().modifiedMillis()).isEqualTo(1000);
     }
 
-    // What survives.
+    // Durability.
 
     @Test
     void all_directories_keep_a_prefix_of_their_operations_together() throws IOException {
@@ -151,7 +151,7 @@ class FileTreeTest {
     }
 
     @Test
-    void a_sync_of_a_directory_saves_its_own_names_and_all_that_happened_before() throws IOException {
+    void directory_sync_persists_its_entries_and_all_earlier_operations() throws IOException {
         tree.createDirectory("/a", 0755);
         tree.createDirectory("/b", 0755);
         create("/a/f", "");
@@ -163,7 +163,7 @@ class FileTreeTest {
     }
 
     @Test
-    void with_a_journal_the_sync_of_a_file_saves_its_name_and_those_given_before() throws IOException {
+    void journaled_file_sync_persists_its_name_and_earlier_names() throws IOException {
         disk.follow(DiskRules.JOURNALED);
         tree.createDirectory("/d", 0755);
         create("/d/snapshot", "old");
@@ -182,7 +182,7 @@ class FileTreeTest {
     }
 
     @Test
-    void with_a_journal_the_sync_of_a_file_that_has_grown_saves_all_names_given_before() throws IOException {
+    void journaled_sync_of_a_grown_file_persists_all_earlier_names() throws IOException {
         disk.follow(DiskRules.JOURNALED);
         DiskFile log = create("/log", "old");
         log.sync();
@@ -200,7 +200,7 @@ class FileTreeTest {
     }
 
     @Test
-    void what_nobody_synced_is_written_back_after_a_while() throws IOException {
+    void unsynced_changes_are_eventually_written_back() throws IOException {
         disk.follow(DiskRules.JOURNALED);
         create("/f", "x");
         rig.cursor.advance(29 * SECOND);
@@ -216,7 +216,7 @@ class FileTreeTest {
         assertThat(text(disk, "/g")).isEqualTo("y");
     }
 
-    // A disk for many.
+    // Shared disks.
 
     @Test
     void callers_that_share_a_disk_wait_for_one_another_but_not_for_syncs() throws IOException {
@@ -238,7 +238,7 @@ class FileTreeTest {
     }
 
     @Test
-    void a_byte_far_ahead_costs_no_more_than_a_byte() throws IOException {
+    void sparse_write_at_a_large_offset_is_cheap() throws IOException {
         DiskFile file = create("/log", "x");
         for (int i = 0; i < 100; i++) {
             file.write((i + 1) * (10L << 20) - 1, ByteBuffer.wrap(new byte[1]));

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Damage to what was durable. */
+/** Tests the corruption of durable data. */
 class MediumTest {
     private final DiskRig rig = new DiskRig();
     private final SimDisk disk = rig.disk;
@@ -34,7 +34,7 @@ class MediumTest {
         return file;
     }
 
-    /** Ends the job and begins the next one, which sees what happened to the medium before. */
+    /** Ends the job and begins the next one, which sees all earlier corruption. */
     private void nextJob() {
         rig.catchUp();
         long now = rig.now();
@@ -45,7 +45,7 @@ class MediumTest {
     // Bit rot.
 
     @Test
-    void a_rotten_sector_has_one_byte_changed_and_the_truth_is_still_known() throws IOException {
+    void bit_rot_changes_one_byte_and_keeps_the_original_for_oracles() throws IOException {
         DiskFile file = log();
         String truth = text(disk, "log");
         assertThat(disk.rot(1, draws(1))).isEqualTo(1);
@@ -65,7 +65,7 @@ class MediumTest {
     }
 
     @Test
-    void forks_and_restarts_find_what_has_rotted() throws IOException {
+    void bit_rot_is_visible_in_forks_and_after_restarts() throws IOException {
         log();
         String truth = text(disk, "log");
         disk.rot(3, draws(1));
@@ -82,14 +82,14 @@ class MediumTest {
     }
 
     @Test
-    void what_the_last_sync_made_durable_never_rots() throws IOException {
+    void data_of_the_last_sync_is_exempt_from_bit_rot() throws IOException {
         log();
         assertThat(disk.rot(100, draws(1))).isEqualTo(3);
         assertThat(disk.damage()).allMatch(damage -> damage.to() <= 1536);
     }
 
     @Test
-    void nothing_rots_of_a_file_that_was_synced_once_unless_it_is_complete_by_its_name() throws IOException {
+    void file_synced_only_once_is_exempt_unless_its_name_marks_it_complete() throws IOException {
         disk.completeFiles(name -> name.equals("snapshot"));
         rig.file("tmp", filled(700, 'x'));
         nextJob();
@@ -102,7 +102,7 @@ class MediumTest {
     }
 
     @Test
-    void after_a_truncation_what_was_last_before_it_may_be_last_again() throws IOException {
+    void truncation_can_make_earlier_data_exempt_again() throws IOException {
         DiskFile file = log();
         file.truncate(1024);
         file.sync();
@@ -116,7 +116,7 @@ class MediumTest {
     }
 
     @Test
-    void a_truncation_moves_what_is_spared_never_up() throws IOException {
+    void truncation_never_raises_the_start_of_the_exempt_range() throws IOException {
         DiskFile file = rig.file("log", filled(512, 'a'));
         file.write(512, ByteBuffer.wrap(filled(1536, 'b')));
         file.sync();
@@ -127,7 +127,7 @@ class MediumTest {
     }
 
     @Test
-    void what_a_power_failure_let_survive_is_spared() throws IOException {
+    void data_that_survived_a_power_loss_is_exempt() throws IOException {
         DiskFile file = log();
         file.write(0, ByteBuffer.wrap(filled(10, 'x')));
         rig.crash(rig.now(), Crash.POWER_FAILURE);
@@ -135,7 +135,7 @@ class MediumTest {
     }
 
     @Test
-    void damage_ends_with_the_file_however_it_was_cut_off() throws IOException {
+    void corrupted_ranges_never_extend_beyond_a_truncated_file() throws IOException {
         DiskFile file = log();
         disk.rot(3, draws(1));
         file.truncate(0);
@@ -148,7 +148,7 @@ class MediumTest {
     }
 
     @Test
-    void what_waits_to_be_replaced_does_not_rot() throws IOException {
+    void sectors_with_pending_overwrites_are_exempt_from_bit_rot() throws IOException {
         DiskFile file = log();
         file.write(0, ByteBuffer.wrap(filled(1024, 'x')));
         nextJob();
@@ -156,7 +156,7 @@ class MediumTest {
     }
 
     @Test
-    void writing_anew_makes_damage_good_once_it_is_durable() throws IOException {
+    void durable_overwrite_repairs_corruption() throws IOException {
         DiskFile file = log();
         disk.rot(3, draws(1));
         nextJob();
@@ -170,7 +170,7 @@ class MediumTest {
     }
 
     @Test
-    void deleting_a_file_ends_its_damage_once_that_is_durable() throws IOException {
+    void durable_deletion_removes_the_corruption_of_a_file() throws IOException {
         log();
         disk.rot(3, draws(1));
         disk.delete("log");
@@ -181,7 +181,7 @@ class MediumTest {
     }
 
     @Test
-    void a_job_that_has_begun_does_not_see_damage_yet() throws IOException {
+    void running_job_does_not_see_new_corruption() throws IOException {
         DiskFile file = log();
         String truth = text(disk, "log");
         disk.rot(3, draws(1));
@@ -195,7 +195,7 @@ class MediumTest {
     }
 
     @Test
-    void what_such_a_job_writes_covers_the_damage() throws IOException {
+    void write_by_a_running_job_covers_new_corruption() throws IOException {
         DiskFile file = log();
         disk.rot(3, draws(1));
         rig.cursor.close();
@@ -211,7 +211,7 @@ class MediumTest {
     // Misdirection.
 
     @Test
-    void a_misplaced_sector_is_found_in_the_place_of_another_and_its_own_is_empty() throws IOException {
+    void misplaced_sector_overwrites_another_and_leaves_zeros_behind() throws IOException {
         DiskFile file = log();
         String truth = text(disk, "log");
         long seed = 0;
@@ -232,7 +232,7 @@ class MediumTest {
     }
 
     @Test
-    void a_misdirected_read_finds_another_sector_once_and_nothing_is_damaged() throws IOException {
+    void misdirected_read_returns_a_wrong_sector_once_without_corrupting_the_medium() throws IOException {
         DiskFile file = log();
         String truth = text(disk, "log");
         nextJob();
@@ -249,7 +249,7 @@ class MediumTest {
     }
 
     @Test
-    void a_misdirected_read_spares_jobs_from_before_and_what_the_last_sync_made_durable() throws IOException {
+    void misdirected_read_exempts_earlier_jobs_and_data_of_the_last_sync() throws IOException {
         DiskFile file = log();
         long now = rig.now();
         DiskFault fault = disk.faults().misdirectReads(now + 1, Long.MAX_VALUE, 100);
@@ -273,7 +273,7 @@ class MediumTest {
     // Wiped disks.
 
     @Test
-    void a_wiped_disk_is_empty_and_what_was_durable_is_still_known() throws IOException {
+    void wiped_disk_is_empty_and_keeps_its_durable_state_for_oracles() throws IOException {
         log();
         disk.create("never-synced");
         disk.wipe();
@@ -285,7 +285,7 @@ class MediumTest {
     }
 
     @Test
-    void what_is_made_of_a_wiped_disk_counts_as_damaged_until_it_is_replaced() throws IOException {
+    void wiped_disk_counts_as_corrupted_until_it_is_replaced() throws IOException {
         log();
         disk.wipe();
         rig.crash(rig.now(), Crash.PROCESS_KILL);

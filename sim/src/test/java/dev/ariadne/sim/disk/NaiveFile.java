@@ -5,13 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The twin of a file, written to be obviously right: it keeps a picture of the whole file after every change, and judges what a crash
- * left by looking through all of them.
+ * A deliberately simple reference model of a file. It keeps a snapshot after every change, and checks the outcome of a
+ * crash against all snapshots.
  */
 final class NaiveFile {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** A change with the picture after it. */
+    /** A change and the snapshot after it. */
     private static final class Step {
         long start;
         long end;
@@ -93,7 +93,10 @@ final class NaiveFile {
         }
     }
 
-    /** Whether a power failure at a time, after {@link #kill} at that time, may leave these bytes; or, if asked, must at worst. */
+    /**
+     * Returns whether a power loss at the given time, after {@link #kill} at that time, may leave these bytes. If
+     * {@code worst} is set, they must be the worst outcome.
+     */
     boolean allows(byte[] left, long time, boolean worst) {
         boolean sizeAllowed = false;
         for (int i = steps.size() - 1; i >= 0 && !sizeAllowed; i--) {
@@ -130,7 +133,7 @@ final class NaiveFile {
         return false;
     }
 
-    /** Compares a range, where the picture is zero beyond its end. */
+    /** Compares a range. The snapshot counts as zero beyond its end. */
     private static boolean same(byte[] left, byte[] picture, int from, int to) {
         for (int i = from; i < to; i++) {
             if (left[i] != (i < picture.length ? picture[i] : 0)) {

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The twin of all names, written to be obviously right: after every operation it keeps a picture of which path leads to what, and judges
- * what a crash left by looking through the pictures.
+ * A deliberately simple reference model of all directories. It keeps a snapshot of all paths after every operation, and
+ * checks the outcome of a crash against those snapshots.
  */
 final class NaiveNames {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long ROOT = -1;
 
-    /** An operation with the picture after it. */
+    /** An operation and the snapshot after it. */
     private static final class Step {
         final long end;
         final Map<String, Long> picture;
@@ -100,7 +100,7 @@ final class NaiveNames {
         steps.add(new Step(end, next, concerned));
     }
 
-    /** A sync of what is at a path; it decides what has met none, up to the last operation that concerns it. */
+    /** Syncs the node at a path. This decides all undecided operations up to the last one that concerns the node. */
     void sync(long start, long end, String path, boolean failed) {
         long synced = visible().get(path);
         int limit = steps.size();
@@ -125,7 +125,10 @@ final class NaiveNames {
         }
     }
 
-    /** What a power failure at a time, after {@link #kill} at that time, may leave; the worst comes first. */
+    /**
+     * Returns the possible outcomes of a power loss at the given time, after {@link #kill} at that time. The worst
+     * comes first.
+     */
     List<Map<String, Long>> outcomes(long time) {
         int durable = steps.size() - 1;
         while (steps.get(durable).failed || steps.get(durable).decidedAt > time) {

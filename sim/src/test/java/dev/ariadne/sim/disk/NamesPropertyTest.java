@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The names of a disk against their naive twin: small scripts in nested directories, every crash instant, several outcomes of each. */
+/**
+ * Compares the directories of a disk with a naive reference model, for small scripts in nested directories, every crash
+ * instant and several outcomes of each.
+ */
 class NamesPropertyTest {
     private static final List<String> PATHS =
             List.of("/a", "/b", "/c", "/a/x", "/a/y", "/b/x", "/b/y", "/a/x/z", "/b/x/z", "/c/x");
@@ -49,7 +52,7 @@ class NamesPropertyTest {
         }
     }
 
-    /** One call of a script, on the disk and, if it worked there, on its twin. */
+    /** Makes one call on the disk and, if it succeeds, on the model. */
     private static void call(DiskRig rig, Draws draws, NaiveNames twin, boolean journaled) throws IOException {
         FileTree tree = rig.disk.tree("/");
         String path = PATHS.get(draws.nextInt(PATHS.size()));
@@ -117,7 +120,7 @@ class NamesPropertyTest {
         }
     }
 
-    /** Which path leads to what. */
+    /** Returns the node ID for each path. */
     private static Map<String, Long> picture(SimDisk disk) throws IOException {
         Map<String, Long> picture = new TreeMap<>();
         add(disk.tree("/"), "/", picture);

@@ -26,7 +26,7 @@ class SimDiskTest {
     private final DiskRig rig = new DiskRig();
     private final SimDisk disk = rig.disk;
 
-    // What code under test sees.
+    // The file API.
 
     @Test
     void files_are_created_opened_renamed_and_deleted() throws IOException {
@@ -45,7 +45,7 @@ class SimDiskTest {
     }
 
     @Test
-    void what_lies_between_the_end_and_a_later_write_is_zero() throws IOException {
+    void gap_before_a_write_beyond_the_end_reads_as_zeros() throws IOException {
         DiskFile file = disk.create("f");
         file.write(0, ByteBuffer.wrap(filled(600, 'x')));
         file.truncate(2);
@@ -66,7 +66,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_closed_file_and_one_of_a_former_incarnation_are_of_no_use() throws IOException {
+    void closed_files_and_files_of_an_earlier_incarnation_are_unusable() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         DiskFile closed = disk.open("f");
         closed.close();
@@ -85,10 +85,10 @@ class SimDiskTest {
                 .hasMessageContaining("disk used by two jobs at once");
     }
 
-    // What a crash leaves.
+    // Crash outcomes.
 
     @Test
-    void a_kill_leaves_what_was_done_and_undoes_the_rest() throws IOException {
+    void kill_keeps_finished_calls_and_undoes_the_rest() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         long before = rig.now();
         file.write(0, ByteBuffer.wrap(ascii("x")));
@@ -119,7 +119,7 @@ class SimDiskTest {
     }
 
     @Test
-    void what_a_kill_left_in_the_page_cache_is_lost_with_the_power_unless_synced_again() throws IOException {
+    void page_cache_left_by_a_kill_is_lost_in_a_power_loss_unless_synced() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         file.write(0, ByteBuffer.wrap(ascii("x")));
         rig.crash(rig.now(), Crash.PROCESS_KILL);
@@ -130,7 +130,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_sync_holds_from_its_end_on_and_not_before() throws IOException {
+    void sync_takes_effect_at_its_end() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         file.write(0, ByteBuffer.wrap(ascii("x")));
         long start = rig.now();
@@ -162,7 +162,7 @@ class SimDiskTest {
     }
 
     @Test
-    void sectors_and_the_length_fare_apart_and_each_keeps_a_prefix() throws IOException {
+    void each_sector_and_the_length_independently_keep_a_prefix_of_their_changes() throws IOException {
         DiskFile file = rig.file("f", ascii(""));
         file.write(0, ByteBuffer.wrap(filled(512, 'a')));
         file.write(512, ByteBuffer.wrap(filled(512, 'b')));
@@ -179,7 +179,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_tail_reused_before_its_truncation_is_synced_can_bring_back_what_was_cut_off() throws IOException {
+    void reusing_a_tail_before_its_truncation_is_synced_can_restore_truncated_data() throws IOException {
         byte[] records = ascii("1".repeat(512) + "2".repeat(512) + "3".repeat(512));
         String resurrected = "1".repeat(512) + "x".repeat(512) + "3".repeat(512);
         DiskFile file = rig.file("f", records);
@@ -189,7 +189,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_tail_reused_after_its_truncation_was_synced_cannot() throws IOException {
+    void reusing_a_tail_after_its_truncation_is_synced_cannot_restore_truncated_data() throws IOException {
         DiskFile file = rig.file("f", ascii("1".repeat(512) + "2".repeat(512) + "3".repeat(512)));
         file.truncate(512);
         file.sync();
@@ -199,7 +199,7 @@ class SimDiskTest {
                         "1".repeat(512), "1".repeat(512) + "\0".repeat(512), "1".repeat(512) + "x".repeat(512));
     }
 
-    // What is durable, seen without a copy.
+    // Durable views.
 
     @Test
     void a_view_names_the_files_whose_names_are_durable_at_each_instant() throws IOException {
@@ -220,13 +220,13 @@ class SimDiskTest {
     }
 
     @Test
-    void a_view_is_of_the_medium_before_it_was_damaged_or_wiped() throws IOException {
+    void view_shows_the_medium_before_corruption_or_a_wipe() throws IOException {
         disk.completeFiles(name -> true);
         rig.file("g", filled(2048, 'x'));
         rig.catchUp();
         assertThat(disk.rot(2, rig.world.draws("rot"))).isPositive();
         assertThat(seen(disk.durableView(rig.now()), "g")).isEqualTo("x".repeat(2048));
-        disk.open("g").write(0, ByteBuffer.wrap(filled(600, 'y'))); // perhaps over some of it
+        disk.open("g").write(0, ByteBuffer.wrap(filled(600, 'y'))); // possibly overwrites part of the corruption
         disk.open("g").sync();
         rig.catchUp();
         String undamaged = "y".repeat(600) + "x".repeat(1448);
@@ -244,7 +244,7 @@ class SimDiskTest {
     // Directories.
 
     @Test
-    void a_new_file_is_lost_without_a_sync_of_the_directory_however_well_it_was_synced() throws IOException {
+    void synced_new_file_is_lost_without_a_directory_sync() throws IOException {
         DiskFile file = disk.create("f");
         file.write(0, ByteBuffer.wrap(ascii("x")));
         file.sync();
@@ -267,7 +267,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_rename_may_survive_a_file_whose_contents_do_not() throws IOException {
+    void rename_may_survive_while_the_file_contents_are_lost() throws IOException {
         rig.file("f", ascii("old"));
         disk.create("f.new").write(0, ByteBuffer.wrap(ascii("new")));
         disk.rename("f.new", "f");
@@ -291,7 +291,7 @@ class SimDiskTest {
     // Failures.
 
     @Test
-    void after_a_failed_sync_no_later_one_saves_what_was_written_before() throws IOException {
+    void later_sync_does_not_persist_the_writes_of_a_failed_sync() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fail(DiskCall.SYNC, rig.now(), Long.MAX_VALUE, 1);
         file.write(0, ByteBuffer.wrap(ascii("x")));
@@ -304,7 +304,7 @@ class SimDiskTest {
     }
 
     @Test
-    void after_a_failed_sync_what_is_written_again_and_synced_is_safe() throws IOException {
+    void data_rewritten_and_synced_after_a_failed_sync_is_durable() throws IOException {
         DiskFile file = rig.file("f", filled(1024, '-'));
         disk.faults().fail(DiskCall.SYNC, rig.now(), Long.MAX_VALUE, 1);
         file.write(0, ByteBuffer.wrap(filled(1536, 'x')));
@@ -322,7 +322,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_kill_within_a_job_undoes_the_failure_of_calls_it_had_not_made() throws IOException {
+    void kill_within_a_job_restores_the_faults_of_undone_calls() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fail(DiskCall.SYNC, rig.now(), Long.MAX_VALUE, 1);
         long time = rig.now();
@@ -335,7 +335,7 @@ class SimDiskTest {
     }
 
     @Test
-    void faults_that_are_taken_back_still_reach_a_job_that_has_begun() throws IOException {
+    void cleared_faults_still_affect_a_running_job() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         rig.catchUp();
         disk.faults().fail(DiskCall.SYNC, rig.now(), Long.MAX_VALUE, 5);
@@ -350,7 +350,7 @@ class SimDiskTest {
     }
 
     @Test
-    void faults_that_are_frozen_go_on_and_those_to_come_never_do() throws IOException {
+    void freeze_keeps_active_faults_and_cancels_future_ones() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         rig.catchUp();
         long now = rig.now();
@@ -388,7 +388,7 @@ class SimDiskTest {
     }
 
     @Test
-    void an_aim_is_told_an_instant_inside_the_call_it_is_aimed_at() throws IOException {
+    void trigger_receives_an_instant_inside_its_target_call() throws IOException {
         List<Long> told = new ArrayList<>();
         disk.faults().aim(DiskCall.WRITE, rig.now() + 1, 2, 500, told::add);
         DiskFile file = rig.file("f", ascii("abc"));
@@ -401,7 +401,7 @@ class SimDiskTest {
     }
 
     @Test
-    void a_crash_ends_an_aim_of_its_time_but_not_a_later_one() throws IOException {
+    void crash_cancels_an_armed_trigger_but_not_a_later_one() throws IOException {
         List<Long> told = new ArrayList<>();
         disk.faults().aim(DiskCall.SYNC, 0, 1, 0, told::add);
         disk.faults().aim(DiskCall.SYNC, 5, 1, 0, told::add);
@@ -410,10 +410,10 @@ class SimDiskTest {
         assertThat(told).hasSize(1);
     }
 
-    // What oracles ask.
+    // Queries for oracles.
 
     @Test
-    void a_fork_goes_its_own_way_and_takes_no_time() throws IOException {
+    void fork_is_independent_and_its_calls_take_no_time() throws IOException {
         rig.file("f", ascii("abc"));
         long time = rig.now();
         SimDisk fork = disk.fork();

@@ -31,7 +31,7 @@ class SurroundingsTest {
     private static final List<String> NO_ROUTE =
             List.of("unshare", "-rn", "sh", "-c", "ip link set lo up; exec \"$@\"", "sh");
 
-    /** Frames of a thread that goes on dying. */
+    /** A deeper stack indicates a thread that is stuck while it unwinds. */
     private static final int DEPTH_MAX = 1_000;
 
     private record Outcome(int status, String printed) {}
