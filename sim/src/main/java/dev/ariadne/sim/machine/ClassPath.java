@@ -145,7 +145,7 @@ final class ClassPath {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            return List.of(); // what is no jar names nothing
+            return List.of(); // a file that is not a jar references no other entries
         }
         return paths;
     }

@@ -4,7 +4,10 @@ import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.List;
 
-/** Threads wait for each other, and none can go on. Its stack is that of the first; those of the others are suppressed in it. */
+/**
+ * Reports a deadlock. The stack trace is that of the first thread, and suppressed exceptions carry those of the other
+ * threads.
+ */
 public final class DeadlockError extends Error {
     private static final long serialVersionUID = 1;
 

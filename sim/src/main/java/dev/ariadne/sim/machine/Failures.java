@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what goes wrong in a process into a failure of the run. Only the first failure of a process is reported. */
+/** Turns the failures of a process into a failure of the run. Only the first failure of a process is reported. */
 final class Failures {
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int CAUSES_MAX = 100;
@@ -114,7 +114,7 @@ final class Failures {
         fail(new DeadlockError(machine + ": " + circle, threads));
     }
 
-    /** Nothing is left to happen in the process. */
+    /** Reports that all threads of the process are blocked permanently. */
     void stuck(List<SimThread> threads) {
         fail(stuckError(threads));
     }

@@ -34,9 +34,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a process, as the hooks of the JDK ask for them. */
+/** Implements the JDK's file hooks for one process. */
 final class MachineFiles extends FileCalls {
-    /** Numbers of open files are from here on, beyond those of real files and below those of sockets. */
+    /** The first file descriptor number. It is above those of real files and below those of sockets. */
     private static final int FIRST = 1 << 29;
 
     private static final int STANDARD = 3;
@@ -49,9 +49,7 @@ final class MachineFiles extends FileCalls {
     private final TreeMap<Integer, FileHandle> open = new TreeMap<>();
     private final List<File> deletedOnExit = new ArrayList<>();
 
-    /**
-     * @param standard input, output and output for errors
-     */
+    /** @param standard the standard input, output and error streams */
     MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard, ActivityLog log) {
         String workingDirectory = SystemProperties.WORKING_DIRECTORY;
         this.workingDirectory = Path.of(workingDirectory);
@@ -224,14 +222,14 @@ final class MachineFiles extends FileCalls {
         deletedOnExit.add(file);
     }
 
-    /** What an orderly exit does last. */
+    /** Deletes the files that were registered with {@code File.deleteOnExit}, as the last step of a graceful exit. */
     void deleteOnExit() {
         for (int i = deletedOnExit.size() - 1; i >= 0; i--) {
             delete(deletedOnExit.get(i));
         }
     }
 
-    /** What the operating system does for a process that ends in whatever way. */
+    /** Writes back the stores to mappings, as the operating system does however a process ends. */
     void writeBackMappings(SimDisk disk) {
         disk.aside(() -> {
             files.close();

@@ -54,7 +54,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final ProgramSpace space;
     private final ThreadGroup group;
     private final Map<Guest.Series, Integer> series = new EnumMap<>(Guest.Series.class);
-    /** A list, since a set would have the JVM draw hashes of threads that the program may ask for. */
+    /** A list, because a set would assign identity hashes to threads, which the program could observe. */
     private final List<Thread> shutdownHooks = new ArrayList<>();
 
     private final Failures failures;
@@ -168,10 +168,10 @@ final class MachineProcess implements Booted, ThreadOwner {
     // Lifecycle.
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // nothing relies on it, but programs can ask for it
+    @SuppressWarnings("ThreadPriorityCheck") // nothing relies on the priority, but programs can query it
     public void started() {
         Thread first = new Thread(group, this::runMain, "main", 0, false);
-        first.setDaemon(false); // whatever drives the world
+        first.setDaemon(false); // regardless of the driver thread's daemon status
         first.setPriority(Thread.NORM_PRIORITY);
         first.setContextClassLoader(space);
         main = threads.start(first);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The supervisor's view of a machine: a program that boots a {@link MachineProcess}. */
 final class MachineProgram implements Program {
-    /** The beginning of 2026, when every run begins. */
+    /** The start of 2026, which is the wall clock time at which every run begins. */
     private static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
 
     private final Machine machine;
@@ -53,7 +53,7 @@ final class MachineProgram implements Program {
         return source;
     }
 
-    /** The wall clock at a time of the local monotonic one, in nanoseconds since the epoch. */
+    /** Converts a time of the local monotonic clock to wall clock time, in nanoseconds since the epoch. */
     long epochNanos(long nanoTime) {
         return EPOCH_NANOS + nanoTime - clockOrigin + machine.process().wallClockAhead();
     }

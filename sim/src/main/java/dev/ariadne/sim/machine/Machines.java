@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The machines of one run, and their shared state. */
 public final class Machines {
     static {
-        Agent.install(); // before any class is loaded that knows the hooks
+        Agent.install(); // must precede the loading of any class that refers to the hooks
     }
 
     private final World world;

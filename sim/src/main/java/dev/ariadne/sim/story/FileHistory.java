@@ -24,7 +24,7 @@ final class FileHistory {
     @Nullable
     Activity mapping;
 
-    /** The last creation, rename or deletion that changed what the path names. */
+    /** The last creation, rename or deletion that changed the file at this path. */
     @Nullable
     Activity naming;
 
@@ -105,7 +105,7 @@ final class FileHistory {
             unsynced.clear();
             lastSync = activity;
         } else if (kind == Kind.LOST_DATA && activity.time() < loss.time()) {
-            unsynced.clear(); // what an earlier power loss left is durable
+            unsynced.clear(); // data that survived an earlier power loss is durable
         }
     }
 

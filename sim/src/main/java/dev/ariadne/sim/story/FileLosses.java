@@ -114,7 +114,7 @@ final class FileLosses {
         return run.failureContains(WORD.matcher(name).matches() ? "/" + name : name);
     }
 
-    // What was lost.
+    // Describing the loss.
 
     private Optional<Cause> explain(@Nullable Activity look) {
         if (loss.kind() == Kind.LOST_BUFFER) {
@@ -313,7 +313,7 @@ final class FileLosses {
         addOtherFiles();
     }
 
-    /** Returns whether a path names what was lost, as opposed to its directory. */
+    /** Returns whether a path names the lost file, as opposed to its directory. */
     private boolean isAffected(String examined) {
         return FileHistory.isAtOrUnder(examined, path);
     }
