@@ -10,7 +10,7 @@ import org.apache.activemq.artemis.core.journal.PreparedTransactionInfo;
 import org.apache.activemq.artemis.core.journal.RecordInfo;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 
-/** The journal of the message broker Artemis, with records that are synced. */
+/** The journal of the Artemis message broker, with synced records. */
 public final class ArtemisJournal implements Keeper.Store {
     private final Map<Long, byte[]> texts = new HashMap<>();
     private final JournalImpl journal;

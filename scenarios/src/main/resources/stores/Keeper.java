@@ -4,16 +4,16 @@ import java.util.Arrays;
 import java.util.Random;
 
 /**
- * Writes numbered texts into a store, one after the other, and says of each when the store has promised to keep it. At a start it first looks
- * for all that an earlier one was promised. This is compiled when it is asked for, against the store of that run.
+ * Writes numbered texts to a store in sequence, and reports each one that the store has acknowledged. At start-up it
+ * first checks all texts that were acknowledged to earlier processes. It is compiled on demand against the run's store.
  */
 public final class Keeper {
-    /** A store that was opened, with what it has. */
+    /** An open store. */
     public interface Store {
-        /** Returns once the text will be there whatever happens, by what the store promises in this setting. */
+        /** Returns once the text is durable, according to the store's guarantee in this configuration. */
         void put(long number, byte[] text) throws Exception;
 
-        /** The text of that number; null if there is none. */
+        /** Returns the text with the given number, or null. */
         byte[] get(long number) throws Exception;
     }
 
@@ -37,7 +37,7 @@ public final class Keeper {
         }
     }
 
-    /** Says what is missing, and returns the first number that is; the next one if nothing is. */
+    /** Reports the missing texts. Returns the first missing number, or the next unused number if all are present. */
     private static long firstLost(Store store, long promised) throws Exception {
         long first = promised + 1;
         long lost = 0;
@@ -56,7 +56,7 @@ public final class Keeper {
         return first;
     }
 
-    /** What went wrong at first, and in which method of the store. */
+    /** Describes the root cause, and the store's method in which it occurred. */
     private static String cause(Throwable failure) {
         Throwable first = failure;
         while (first.getCause() != null) {
@@ -70,7 +70,7 @@ public final class Keeper {
         return first.getClass().getName() + place + ", " + first.getMessage();
     }
 
-    /** A text that tells by itself whether it is whole: from some bytes to a few sectors. */
+    /** Returns a text whose integrity can be verified. Its size ranges from a few bytes to a few sectors. */
     private static byte[] text(long number) {
         Random random = new Random(number);
         byte[] text = new byte[1 + random.nextInt(1 << (4 + random.nextInt(8)))];

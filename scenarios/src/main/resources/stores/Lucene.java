@@ -15,7 +15,7 @@ import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.util.BytesRef;
 
-/** An index of Lucene, with a commit after each document. */
+/** A Lucene index, with a commit after each document. */
 public final class Lucene implements Keeper.Store {
     private final IndexWriter writer;
     private final IndexSearcher found;

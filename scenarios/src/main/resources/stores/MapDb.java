@@ -5,7 +5,7 @@ import org.mapdb.DBMaker;
 import org.mapdb.HTreeMap;
 import org.mapdb.Serializer;
 
-/** MapDB with its log of transactions, and a commit after each change. */
+/** MapDB with its transaction log, and a commit after each change. */
 public final class MapDb implements Keeper.Store {
     private final DB db = DBMaker.fileDB("/data/store").transactionEnable().make();
     private final HTreeMap<Long, byte[]> texts = db.hashMap("texts", Serializer.LONG, Serializer.BYTE_ARRAY).createOrOpen();

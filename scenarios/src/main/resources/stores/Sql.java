@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** A table of a database that is part of the program. Each change commits by itself. */
+/** A table of an embedded database, in auto-commit mode. */
 class Sql implements Keeper.Store {
     private final Connection connection;
 
@@ -23,7 +23,7 @@ class Sql implements Keeper.Store {
     @Override
     public void put(long number, byte[] text) throws SQLException {
         if (get(number) != null) {
-            return; // it was written, and nobody was told
+            return; // the row was written, but never acknowledged
         }
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO TEXTS VALUES (?, ?)")) {
             insert.setLong(1, number);

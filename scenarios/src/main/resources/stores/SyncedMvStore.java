@@ -1,6 +1,6 @@
 package stores;
 
-/** The same, and a sync after each commit. */
+/** MVStore with a sync after each commit. */
 public final class SyncedMvStore extends MvStore {
     @Override
     public void put(long number, byte[] text) {

@@ -13,14 +13,14 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Clients of an ensemble, each with a thread and a session of its own, which do what they are told. This is compiled when the scenario is run,
- * against the ZooKeeper of that run.
+ * Clients of an ensemble. Each has its own thread and session, and executes the calls that it is given. This class is
+ * compiled when the scenario runs, against that run's ZooKeeper.
  *
- * <p>A call is a list: what to do, and its arguments. So is the answer: OK or the error's code, the number of the session, and then what
- * there is to tell: the value, the transactions that made and last changed the node, and its version.
+ * <p>A call is a list of an operation and its arguments. A response is a list of OK or the error code, the session ID
+ * and, where applicable, the value, the zxids that created and last modified the znode, and its version.
  */
 public final class Clients implements Task {
-    /** Whose every change is a promise that what is read next on the same session is no older. */
+    /** A write to this znode guarantees that the session's next read is at least as recent as that write. */
     private static final String BARRIER = "/barrier";
 
     private final List<String> servers;
@@ -28,8 +28,8 @@ public final class Clients implements Task {
     private final List<UnaryOperator<List<Object>>> callers;
 
     /**
-     * @param servers for each client, those that it may connect to
-     * @param callers for each client, who takes an answer and gives the next call
+     * @param servers the connect string of each client
+     * @param callers for each client, a function from a response to the next call
      */
     public Clients(List<String> servers, int timeoutMillis, List<UnaryOperator<List<Object>>> callers) {
         this.servers = servers;
@@ -45,7 +45,7 @@ public final class Clients implements Task {
         }
     }
 
-    /** One of them. */
+    /** One client. */
     private final class Client implements Runnable {
         private final String connect;
         private final UnaryOperator<List<Object>> caller;
@@ -125,7 +125,7 @@ public final class Clients implements Task {
             return List.of(value, stat.getCzxid(), stat.getMzxid(), (long) stat.getVersion());
         }
 
-        /** Has a quorum agree on something new, which a leader that was deposed cannot. */
+        /** Commits a write through a quorum, which a deposed leader cannot do. */
         private void pass() throws Exception {
             try {
                 session.setData(BARRIER, new byte[0], -1);
@@ -138,7 +138,7 @@ public final class Clients implements Task {
             }
         }
 
-        /** What others call a consistent read; it asks the leader, but not whether that still leads. */
+        /** Often called a consistent read. It contacts the leader, but does not verify that it is still the leader. */
         private void sync(String path) throws Exception {
             CountDownLatch answered = new CountDownLatch(1);
             int[] code = new int[1];

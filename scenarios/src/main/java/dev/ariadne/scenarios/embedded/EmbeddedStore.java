@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Stores of the JVM in the settings in which people use them. */
+/** Embedded JVM storage engines, in commonly used configurations. */
 public enum EmbeddedStore {
     ARTEMIS_JOURNAL(
             "Artemis journal",
@@ -80,7 +80,7 @@ public enum EmbeddedStore {
         this.artifacts = ImmutableList.copyOf(artifacts);
     }
 
-    /** @throws IllegalArgumentException if there is none of that name; says which there are */
+    /** @throws IllegalArgumentException if no store has that name; the message lists the valid names */
     public static EmbeddedStore named(String name) {
         return Arrays.stream(values())
                 .filter(store -> store.text().equals(name))
@@ -89,12 +89,12 @@ public enum EmbeddedStore {
                         + Arrays.stream(values()).map(EmbeddedStore::text).collect(Collectors.joining(", "))));
     }
 
-    /** As it is asked for. */
+    /** Returns the name on the command line. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What people call it, with its version. */
+    /** Returns the product name and version. */
     public String title() {
         return title + " " + version;
     }
@@ -103,12 +103,12 @@ public enum EmbeddedStore {
         return setting;
     }
 
-    /** What it says of what was acknowledged in that setting. */
+    /** Returns the store's documented durability guarantee in this configuration. */
     public String promise() {
         return promise;
     }
 
-    /** How old the commits may be that a power failure takes, by what the store says. */
+    /** Returns the maximum age of the commits that the store's documentation permits a power loss to discard. */
     Duration mayLose() {
         return switch (this) {
             case H2 -> Duration.ofSeconds(2);
@@ -117,7 +117,7 @@ public enum EmbeddedStore {
         };
     }
 
-    /** The class by which the program opens it. */
+    /** Returns the class through which the program opens the store. */
     String main() {
         return sources.get(sources.size() - 1);
     }

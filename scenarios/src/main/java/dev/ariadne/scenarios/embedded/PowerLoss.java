@@ -14,27 +14,36 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A store whose machine loses power again and again while it writes, and which is asked each time for all that it promised to keep. */
+/**
+ * Repeatedly cuts the power of a machine while a store writes, and checks after each restart that the store has kept
+ * all acknowledged data.
+ */
 public final class PowerLoss {
     private static final Budget BUDGET = new Budget(50_000_000, 3_600_000_000_000L);
 
-    /** How often the power fails in a run. */
+    /** The number of power losses in a run. */
     public static final int FAILURES = 10;
 
-    /** The shortest time for which a store works; the longest is that 2 to the power of less than one of the next two numbers. */
+    /**
+     * The shortest time for which a store runs. It is multiplied by a power of two whose exponent is less than one of
+     * the next two constants.
+     */
     private static final long WORKS_NANOS = 10_000_000;
 
     private static final int WORKS_LOG = 8;
 
-    /** For what a store does only after a while. Such runs cost ten times as much, and are one in {@link #LONG_ONE_IN}. */
+    /**
+     * For work that a store does only after a while. Such runs cost ten times as much, and are one in {@link
+     * #LONG_ONE_IN}.
+     */
     private static final int WORKS_LONG_LOG = 12;
 
     private static final int LONG_ONE_IN = 16;
 
-    /** How long a machine is down at least, so that nobody takes the process from before for one that still runs. */
+    /** The minimum downtime, so that a store does not mistake its previous process for one that is still running. */
     private static final Duration DOWN = Duration.ofSeconds(2);
 
-    /** How long a store may take to open. */
+    /** The time limit for opening a store. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final String title;
@@ -43,12 +52,12 @@ public final class PowerLoss {
     private final ClassLoader programs;
     private boolean isWarm;
 
-    /** @throws IOException if the store is not here and cannot be fetched; says why in a line */
+    /** @throws IOException with a one-line reason, if the store is not cached and cannot be downloaded */
     public PowerLoss(EmbeddedStore store) throws IOException {
         this(store.title(), store.main(), store.mayLose(), store.guest().load());
     }
 
-    /** A store of that class, which the loader finds beside the program that uses it. */
+    /** Tests the store of the given class. The loader must provide both that class and the program that uses it. */
     PowerLoss(String title, String main, Duration mayLose, ClassLoader programs) {
         this.title = title;
         this.main = main;
@@ -77,7 +86,7 @@ public final class PowerLoss {
             }
             new Run(sim).play();
         };
-        if (!isWarm) { // the first run of a JVM may differ from all others
+        if (!isWarm) { // the first run in a JVM may differ from later ones
             isWarm = true;
             Sim.play(simulation, 0, BUDGET, new Trace());
         }
@@ -89,13 +98,13 @@ public final class PowerLoss {
         private final Sim sim;
         private final Machine machine;
 
-        /** When each text was promised to be kept, by its number. */
+        /** The time at which each text was acknowledged, by its number. */
         private final List<Long> promised = new ArrayList<>();
 
-        /** When the power last failed while the store was open. */
+        /** The time of the last power loss while the store was open. */
         private long failedAt;
 
-        /** How many texts were there after a power failure, so that no later one can take them from the disk. */
+        /** The number of texts that have survived a power loss. A later power loss must not discard them. */
         private int safe;
 
         private boolean isOpen;
@@ -153,7 +162,7 @@ public final class PowerLoss {
             }
         }
 
-        /** Some texts are gone, which all were promised before the power failed. */
+        /** Handles the loss of texts that were all acknowledged before the power loss. */
         private void lost(int count, int first) {
             List<Long> last = promised.subList(first - 1, promised.size());
             long millis = (failedAt - last.get(0)) / 1_000_000;

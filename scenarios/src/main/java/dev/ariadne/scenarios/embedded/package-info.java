@@ -1,4 +1,4 @@
-/** Stores that are part of a program, and what is left of what they promised when the power fails. */
+/** Checks whether embedded storage engines keep their acknowledged data through power losses. */
 @NullMarked
 package dev.ariadne.scenarios.embedded;
 

@@ -14,11 +14,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client does next, and what it makes of the answers. The client itself is a program that knows nothing of plans.
+ * Chooses one client's next call and records the responses. The client itself is a program that knows nothing about
+ * plans.
  *
- * <p>The history has each call as one of a key-value store: a creation is a swap from nothing, a conditional set one from the value that
- * had the version. Since versions begin anew when a node does, a conditional set may replace another value than the client
- * expects; where that has happened or may have, it is a plain write.
+ * <p>The history models each call as a key-value operation. A create is a compare-and-set from null, and a conditional
+ * set is a compare-and-set from the value that had the expected version. Versions restart when a znode is recreated, so
+ * a conditional set may replace a different value than the client expects. If that has or may have happened, the call
+ * is recorded as a plain write.
  */
 final class Caller implements UnaryOperator<List<Object>> {
     private static final long NAP_MILLIS = 100;
@@ -32,24 +34,24 @@ final class Caller implements UnaryOperator<List<Object>> {
     private final LongSupplier now;
     private final Consumer<String> complaints;
 
-    /** What this client last saw of each node. */
+    /** The state of each znode that this client last saw. */
     private final Map<String, Seen> seen = new TreeMap<>();
 
-    /** The session of what it saw: another one may show something older. */
+    /** The session in which the client saw those states. Another session may see older states. */
     private long session;
 
     private @Nullable PlannedCall current;
 
-    /** Its number in the history; a look has none, as it may be answered with the past. */
+    /** The call's number in the history. A {@code LOOK} is not in the history, because its response may be stale. */
     private int id;
 
-    /** What the client had last seen of its node then; null if nothing. */
+    /** The state of the znode that the client had last seen at the time of the call, or null. */
     private @Nullable Seen expected;
 
-    /** The newest transaction that anybody had been shown when the call was made. */
+    /** The highest zxid that any client had seen when the call was made. */
     private long floor;
 
-    /** Whether reads are to be answered in the end. */
+    /** Whether the final reads, which must eventually succeed, have been requested. */
     private boolean probing;
 
     private long done;
@@ -63,7 +65,7 @@ final class Caller implements UnaryOperator<List<Object>> {
         this.complaints = complaints;
     }
 
-    /** Has it read nodes, each again until there is an answer, after all that is planned. */
+    /** Makes the client read the given znodes after its planned calls, and retry each read until it gets a response. */
     void probe(List<String> nodes) {
         nodes.forEach(node -> due.add(new Due(0, new PlannedCall(client, Kind.READ, node, null))));
         probing = true;
@@ -81,7 +83,7 @@ final class Caller implements UnaryOperator<List<Object>> {
         return unknown;
     }
 
-    /** Takes the answer to the last call, an empty one from a client that has just been started, and gives the next call. */
+    /** Takes the response to the last call, which is empty for a newly started client, and returns the next call. */
     @Override
     public List<Object> apply(List<Object> answer) {
         PlannedCall last = current;
@@ -184,7 +186,10 @@ final class Caller implements UnaryOperator<List<Object>> {
         }
     }
 
-    /** Transactions are in order: after all that was known to anybody for a write, after all that this session saw for a read. */
+    /**
+     * Checks the order of zxids. A write must follow every zxid that any client had seen, and a read must not precede
+     * any zxid that this session has seen.
+     */
     private void check(PlannedCall call, Seen shown) {
         Seen before = seen.get(call.node());
         if (call.value() != null && shown.changed() <= floor) {
@@ -196,12 +201,12 @@ final class Caller implements UnaryOperator<List<Object>> {
         }
     }
 
-    /** What a conditional set is meant to do. */
+    /** Returns the expected and the new value of a conditional set. */
     private List<@Nullable Object> swap(PlannedCall call) {
         return Arrays.asList(expected == null ? null : expected.value(), call.value());
     }
 
-    /** There was no such node, whatever was to be done with it. */
+    /** Handles the response that the znode does not exist, for any kind of call. */
     private void missed(PlannedCall call) {
         seen.remove(call.node());
         if (call.kind() == Kind.DELETE) {

@@ -13,33 +13,34 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Servers as their documentation has them started, each on a machine of its own, and what their logs tell. */
+/** ZooKeeper servers, each started as documented on its own machine. Their state is derived from their logs. */
 final class Ensemble {
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-    /** What a server says last that does not come up, after the reason. */
+    /** The last log message of a server that fails to start. It follows the reason. */
     private static final String GIVES_UP = "exiting abnormally";
 
     private final List<Machine> machines = new ArrayList<>();
     private final EnsembleSettings settings;
     private final ClassLoader programs;
 
-    /** By server, what it last said it was: LOOKING, FOLLOWING or LEADING. */
+    /** The role that each server last logged: LOOKING, FOLLOWING or LEADING. */
     private final String[] roles;
 
-    /** By server, the last that it said, but for stack traces. */
+    /** The last log output of each server, excluding stack traces. */
     private final String[] said;
 
-    /** Servers that lost all they had, and got it from the others. */
+    /** The servers whose data was deleted, so that they had to restore it from the others. */
     private final Set<Integer> renewed = new TreeSet<>();
 
     private final BiPredicate<Integer, String> complaints;
     private final Sim sim;
 
     /**
-     * The servers, which are off.
+     * Creates the servers without starting them.
      *
-     * @param complaints hears which server does not start, and why it says that is; says whether to give it new data
+     * @param complaints receives each server that fails to start, with its logged reason; returns whether to delete its
+     *     data
      */
     Ensemble(Sim sim, EnsembleSettings settings, ClassLoader programs, BiPredicate<Integer, String> complaints) {
         this.sim = sim;
@@ -102,7 +103,7 @@ final class Ensemble {
         }
     }
 
-    /** Who said last that it leads, if it is up. */
+    /** Returns the server that last reported being the leader, if it is up. */
     OptionalInt leader() {
         return machines.stream()
                 .filter(machine -> machine.isUp() && roles[machine.id()].equals("LEADING"))
@@ -115,18 +116,20 @@ final class Ensemble {
         machines.forEach(Machine::kill);
     }
 
-    /** Does what an operator does about a server that cannot load its data: deletes them, so that it gets all from the others. */
+    /**
+     * Deletes the data of a server that cannot load it, as an operator would. The server then syncs from the others.
+     */
     private void renew(int server) {
         renewed.add(server);
         machines.get(server - 1).delete("/data/version-2");
     }
 
-    /** Whether so many servers were renewed that nothing need be left of what was acknowledged. */
+    /** Returns whether enough servers have had their data deleted that acknowledged writes may legitimately be lost. */
     boolean isLost() {
         return 2 * renewed.size() >= machines.size();
     }
 
-    /** Where a client connects to that may choose. */
+    /** Returns the connect string for a client that may use any server. */
     String addresses() {
         return machines.stream().map(Ensemble::address).collect(Collectors.joining(","));
     }
@@ -143,7 +146,7 @@ final class Ensemble {
         return machines;
     }
 
-    /** What each server says that it is. */
+    /** Returns the role that each server reports. */
     @Override
     public String toString() {
         return machines.stream()

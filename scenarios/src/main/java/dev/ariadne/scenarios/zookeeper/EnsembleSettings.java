@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The settings of an ensemble and of a run. What a plan leaves out is as usual, but for the version, which it has to name.
+ * The settings of an ensemble and its run. A plan must name the version; all other settings have defaults.
  *
- * @param version of ZooKeeper
- * @param calmMillis how long nothing goes wrong at first, and nobody asks for anything
- * @param busyMillis how long clients work and things go wrong after that
- * @param snapCount about how many transactions lie between two snapshots
- * @param sendsSnapshots whether who comes back always gets a snapshot, instead of what it missed
+ * @param version the ZooKeeper version
+ * @param calmMillis the initial period without faults or requests
+ * @param busyMillis the following period with clients and faults
+ * @param snapCount the approximate number of transactions between two snapshots
+ * @param sendsSnapshots whether a returning server always gets a snapshot instead of the transactions that it missed
  * @param known texts of violations that a run ignores
  * @param diskModel the file system of the servers; strict if the plan does not name one
  */
@@ -43,7 +43,7 @@ record EnsembleSettings(
             "known",
             DiskModel.KNOB);
 
-    /** Between two texts of violations. */
+    /** Separates the texts of known violations. */
     private static final String OR = " || ";
 
     EnsembleSettings {
@@ -57,7 +57,7 @@ record EnsembleSettings(
         checkArgument(known.stream().noneMatch(String::isBlank), "a known violation needs a text");
     }
 
-    /** As a plan holds them. */
+    /** Returns the settings as the knobs of a plan. */
     SortedMap<String, String> toText() {
         SortedMap<String, String> text = new TreeMap<>();
         text.put("version", version);
@@ -75,7 +75,7 @@ record EnsembleSettings(
         return text;
     }
 
-    /** @throws IllegalArgumentException if there is no such setting, or a value makes no sense */
+    /** @throws IllegalArgumentException if a setting is unknown or has an invalid value */
     static EnsembleSettings fromText(Map<String, String> text) {
         text.keySet()
                 .forEach(name -> checkArgument(NAMES.contains(name), "there is no knob '%s', only %s", name, NAMES));
@@ -103,17 +103,17 @@ record EnsembleSettings(
         }
     }
 
-    /** When the work begins, in nanoseconds of the world. */
+    /** Returns the start of the workload, in nanoseconds of simulated time. */
     long begin() {
         return calmMillis * 1_000_000L;
     }
 
-    /** When it ends. */
+    /** Returns the end of the workload. */
     long end() {
         return begin() + busyMillis * 1_000_000L;
     }
 
-    /** How long a session outlives its connection. */
+    /** Returns the session timeout. */
     int sessionMillis() {
         return 4 * tickMillis;
     }

@@ -13,30 +13,32 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What all clients asked for and saw: a history of a key-value store, and the transactions that answers named. */
+/**
+ * Records the requests and responses of all clients as a key-value history, together with the zxids in the responses.
+ */
 final class Ledger {
     private final List<Operation> operations = new ArrayList<>();
 
-    /** What each transaction made of the node that it changed. */
+    /** The znode state that each transaction produced, by zxid. */
     private final TreeMap<Long, String> transactions = new TreeMap<>();
 
     private final Consumer<String> complaints;
     private int events;
     private long newest;
 
-    /** @param complaints hears of answers that contradict each other */
+    /** @param complaints receives a message when responses contradict each other */
     Ledger(Consumer<String> complaints) {
         this.complaints = complaints;
     }
 
-    /** A client asks for something; the answer is the number for {@link #end}. */
+    /** Records an invocation, and returns its number for {@link #end}. */
     int begin(int client, String node, String function, @Nullable Object input, long nanos) {
         operations.add(
                 new Operation(client, node, function, input, Outcome.UNKNOWN, null, new Moment(events++, nanos), null));
         return operations.size() - 1;
     }
 
-    /** The client has an answer, which may show that it did something else than what it asked for. */
+    /** Records a response, which may show that the operation had a different effect than the requested one. */
     void end(int id, String function, @Nullable Object input, @Nullable Object output, long nanos) {
         Operation begun = operations.get(id);
         Moment now = new Moment(events++, nanos);
@@ -45,7 +47,7 @@ final class Ledger {
                 new Operation(begun.process(), begun.key(), function, input, Outcome.OK, output, begun.invoked(), now));
     }
 
-    /** Takes down a state of a node that somebody was shown, which the same transaction always leads to. */
+    /** Records a znode state that a client has seen. The same zxid must always give the same state. */
     void saw(String node, Seen seen) {
         String state = node + "=" + seen.value() + " in version " + seen.version();
         String before = transactions.putIfAbsent(seen.changed(), state);
@@ -55,17 +57,17 @@ final class Ledger {
         newest = Math.max(newest, seen.changed());
     }
 
-    /** The newest transaction that anybody was shown. */
+    /** Returns the highest zxid that any client has seen. */
     long newest() {
         return newest;
     }
 
-    /** The transactions that anybody was shown, in ascending order. */
+    /** Returns the zxids that clients have seen, in ascending order. */
     SortedSet<Long> transactions() {
         return Collections.unmodifiableSortedSet(transactions.navigableKeySet());
     }
 
-    /** How many leaders made transactions that were seen. */
+    /** Returns the number of leader epochs among the zxids that clients have seen. */
     int epochs() {
         TreeSet<Long> epochs = new TreeSet<>();
         transactions.keySet().forEach(transaction -> epochs.add(transaction >>> 32));
@@ -77,13 +79,13 @@ final class Ledger {
     }
 
     /**
-     * A node as an answer shows it.
+     * The state of a znode in a response.
      *
-     * @param created the transaction that made the node
-     * @param changed the one that last changed it
+     * @param created the zxid that created the znode
+     * @param changed the zxid that last modified it
      */
     record Seen(String value, long created, long changed, long version) {
-        /** From the last four of an answer. */
+        /** Parses the last four elements of a response. */
         static Seen of(List<Object> answer) {
             return new Seen((String) answer.get(2), (Long) answer.get(3), (Long) answer.get(4), (Long) answer.get(5));
         }

@@ -7,15 +7,15 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time of a run that may be given up: by who cuts a plan down, and has seen that it finds nothing soon.
+ * Advances the time of a run that the shrinker may abandon if the run does not fail soon enough.
  *
- * @param givesUp whether the run is no longer wanted at a time of the world; null if it is played to its end
+ * @param givesUp tests whether to abandon the run at a simulated time; null to run to the end
  */
 record LimitedTime(Sim sim, @Nullable LongPredicate givesUp) {
-    /** What a run violates that was given up. */
+    /** The name of the violation that ends an abandoned run. */
     static final String OVER = "GivenUp";
 
-    /** How often that is asked while time passes. */
+    /** The simulated interval at which {@code givesUp} is tested. */
     private static final Duration STEP = Duration.ofMillis(100);
 
     void pass(Duration time) {

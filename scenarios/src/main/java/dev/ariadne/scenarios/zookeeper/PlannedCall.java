@@ -10,26 +10,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a plan.
  *
- * @param client who makes it, from 0
- * @param node what it is about
- * @param value what is written; null for those that write nothing
+ * @param client the index of the calling client, from 0
+ * @param node the target znode
+ * @param value the value to write; null for calls that write nothing
  */
 record PlannedCall(
         int client, Kind kind, String node, @Nullable String value) {
-    /** How a plan has a long value: {@code x*9000} stands for 9,000 times {@code x}. */
+    /** The plan syntax for a long value: {@code x*9000} stands for 9,000 times {@code x}. */
     private static final Pattern REPEATED = Pattern.compile("(.)\\*(\\d{1,6})");
 
-    /** What is done to the node. */
+    /** The operation on the znode. */
     enum Kind {
         CREATE,
-        /** Whatever version it has. */
+        /** Sets the value, regardless of the version. */
         SET,
-        /** Sets it if it has the version that the client last saw. */
+        /** Sets the value if the znode has the version that the client last saw. */
         CAS,
         DELETE,
-        /** Reads what is no older than the call. */
+        /** A linearizable read. */
         READ,
-        /** Reads after a {@code sync}, which a leader that was deposed and does not know it answers too. */
+        /**
+         * Reads after a {@code sync}. The result may be stale, because a deposed leader that has not noticed yet also
+         * responds.
+         */
         LOOK;
 
         private boolean writes() {
@@ -43,13 +46,13 @@ record PlannedCall(
         checkArgument(kind.writes() == (value != null), "%s with value %s", kind, value);
     }
 
-    /** As a line of a plan. */
+    /** Formats the call as a line of a plan. */
     String toText() {
         return "client=" + client + " " + kind.name().toLowerCase(Locale.ROOT) + " " + node
                 + (value == null ? "" : " " + value);
     }
 
-    /** @throws IllegalArgumentException if the line is no call; says what is wrong */
+    /** @throws IllegalArgumentException with the reason, if the line is not a valid call */
     static PlannedCall parse(String line) {
         String[] words = line.split(" ", -1);
         checkArgument(

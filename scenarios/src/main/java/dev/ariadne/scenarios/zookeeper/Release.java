@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** A version of ZooKeeper, as Maven Central has it, and our clients compiled against it. */
+/** A ZooKeeper release from Maven Central, and our clients compiled against it. */
 public final class Release {
     private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+(-[A-Za-z0-9.-]+)?");
 
-    /** Those in use, by version: a program's classes are kept with their loader, and worth keeping. */
+    /**
+     * The loaded releases, by version. They are cached because a program's classes are reused only with the same
+     * loader.
+     */
     private static final Map<String, Release> LOADED = new TreeMap<>();
 
     private final ClassLoader programs;
@@ -28,9 +31,9 @@ public final class Release {
     }
 
     /**
-     * The version of that name, fetched if it is not here yet.
+     * Returns the release with the given version, and downloads it if necessary.
      *
-     * @throws IOException if that is impossible; says why in a line
+     * @throws IOException with a one-line reason, if that fails
      */
     public static Release of(String version) throws IOException {
         checkVersion(version);
@@ -44,12 +47,12 @@ public final class Release {
         }
     }
 
-    /** Whether that version has been fetched. */
+    /** Returns whether the version has been downloaded. */
     static boolean isHere(String version) {
         return guest(version).isHere();
     }
 
-    /** Plays a run that does not count before the first that does: in it the JDK initialises much that is its own. */
+    /** Performs one discarded run before the first real one, so that the JDK completes its one-time initialization. */
     synchronized void warmUp(Runnable run) {
         if (!isWarm) {
             run.run();
@@ -57,12 +60,12 @@ public final class Release {
         }
     }
 
-    /** Finds the classes of servers and clients. */
+    /** Returns the class loader for servers and clients. */
     ClassLoader programs() {
         return programs;
     }
 
-    /** What a server needs, without the logs of any release, native code and consoles. */
+    /** Returns the dependencies of a server, without any release's logging libraries, native code and consoles. */
     private static Guest guest(String version) {
         String excluded = Guest.without(
                 "ch.qos.logback:*",

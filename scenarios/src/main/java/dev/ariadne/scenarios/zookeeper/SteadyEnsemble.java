@@ -16,25 +16,25 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Three servers to which nothing happens, and clients that ask for something five times a second each: work that stays as it is, to measure how
- * fast machines are.
+ * A fixed workload for measuring the speed of machines: three servers without faults, and clients that each send five
+ * requests a second.
  */
 public final class SteadyEnsemble {
     private static final int SESSION_MILLIS = 8_000;
     private static final long PAUSE_MILLIS = 200;
     private static final Budget BUDGET = new Budget(100_000_000, 36_000_000_000_000L);
 
-    /** How long servers take to start and to agree on a leader, at most. */
+    /** The time limit for the servers to start and elect a leader. */
     private static final Duration START = Duration.ofSeconds(10);
 
     private static final OperatingSystemMXBean SYSTEM =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
     /**
-     * What a run cost in seconds of processor time, those of the whole JVM.
+     * The cost of a run, in seconds of processor time of the whole JVM.
      *
-     * @param steady from when the servers were up until the end
-     * @param steadySeconds simulated, during that time
+     * @param steady the cost from the time the servers were up until the end
+     * @param steadySeconds the simulated duration of that period
      */
     public record Cost(double total, double steady, long steadySeconds, String hash) {
         public double simulatedPerSecond() {
@@ -44,12 +44,12 @@ public final class SteadyEnsemble {
 
     private final Release release;
 
-    /** @throws IOException if ZooKeeper is not here and cannot be fetched; says why in a line */
+    /** @throws IOException with a one-line reason, if ZooKeeper is not cached and cannot be downloaded */
     public SteadyEnsemble() throws IOException {
         release = Release.of(ZooKeeper.USUAL_VERSION);
     }
 
-    /** Plays a seed to its end, and measures it. */
+    /** Runs a seed to its end and measures its cost. */
     public Cost run(long seed, int clients, Duration time) {
         double[] cpu = {cpuSeconds(), 0, 0};
         Trace trace = new Trace();
@@ -95,7 +95,7 @@ public final class SteadyEnsemble {
         return SYSTEM.getProcessCpuTime() / 1e9;
     }
 
-    /** Sets a node and reads it, in turn, with a pause before each. */
+    /** Alternately sets and reads a znode, with a pause before each call. */
     private static final class Steady implements UnaryOperator<List<Object>> {
         private final String node;
         private boolean pauses;

@@ -10,36 +10,37 @@ import java.util.TreeSet;
 import java.util.zip.Adler32;
 
 /**
- * What a server has on its disk. A transaction that is neither in its log nor in a snapshot from before the next one that is there was
- * skipped: the server will never ask for it. Later snapshots have it only if its memory does; else it hands the hole on when it leads.
+ * The transactions on a server's disk. A transaction was skipped if it is neither in the log nor in a snapshot taken
+ * before the next logged transaction. The server never requests it again. Later snapshots contain it only if the
+ * server's memory does; otherwise the server propagates the gap when it becomes the leader.
  *
- * @param logged transactions in the log, those of all files together
- * @param snapshots the last transaction in each snapshot
+ * @param logged the zxids in all log files
+ * @param snapshots the last zxid of each snapshot
  */
 record TransactionLog(NavigableSet<Long> logged, NavigableSet<Long> snapshots) {
     private static final String DIRECTORY = "/data/version-2";
     private static final String LOG = "log.";
     private static final String SNAPSHOT = "snapshot.";
 
-    /** Of a snapshot that gets its name once it is complete. */
+    /** The suffix of a snapshot that is renamed once it is complete. */
     private static final String UNFINISHED = ".tmp";
 
-    /** Magic, version and a number of the database. */
+    /** The magic number, version and database ID. */
     private static final int FILE_HEADER_BYTES = 16;
 
     /** Checksum and length. */
     private static final int HEADER_BYTES = 12;
 
-    /** Session and number of the call, which come before the number of the transaction. */
+    /** The session ID and cxid, which precede the zxid. */
     private static final int BEFORE_TRANSACTION_BYTES = 12;
 
-    /** What comes after a transaction that was written to its end. */
+    /** The byte that follows a completely written transaction. */
     private static final byte END = 'B';
 
-    /** How a snapshot ends that is complete: a path of one letter. */
+    /** The end of a complete snapshot: the path "/". */
     private static final byte[] SNAPSHOT_END = {0, 0, 0, 1, '/'};
 
-    /** The leader that made a transaction counts from one in the lower half of its number. */
+    /** The lower half of a zxid, which counts a leader's transactions from one. */
     private static final long COUNTER = 0xffff_ffffL;
 
     TransactionLog {
@@ -62,7 +63,7 @@ record TransactionLog(NavigableSet<Long> logged, NavigableSet<Long> snapshots) {
         return new TransactionLog(logged, snapshots);
     }
 
-    /** Takes what a file has before the zeros that it is filled up with, or before an end that was cut short. */
+    /** Reads the transactions of a file, up to its zero padding or a truncated record. */
     private static void read(ByteBuffer file, Collection<Long> logged) {
         if (file.limit() < FILE_HEADER_BYTES) {
             return;
@@ -91,10 +92,10 @@ record TransactionLog(NavigableSet<Long> logged, NavigableSet<Long> snapshots) {
     }
 
     /**
-     * A transaction that was skipped; none if all are there up to the last one that is.
+     * Returns a skipped zxid, or nothing if there is no gap before the last transaction on the disk.
      *
-     * @param committed some that are known to have been committed, such as those that clients were shown; others are found by their
-     *     numbers
+     * @param committed zxids that are known to be committed, such as those that clients have seen; other gaps are
+     *     detected from the numbering
      */
     OptionalLong hole(Iterable<Long> committed) {
         for (long transaction : committed) {

@@ -4,25 +4,25 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Has a client read all nodes of one server, again and again. */
+/** Makes a client repeatedly read all znodes of one server. */
 final class TreeReader implements UnaryOperator<List<Object>> {
     private static final long NAP_MILLIS = 500;
     private static final long SETTLED_MILLIS = 30_000;
 
     private @Nullable String tree;
 
-    /** How often it was read since it last changed. */
+    /** The number of reads since the tree last changed. */
     private int reads;
 
     private boolean naps;
 
-    /** The tree that was read last; null if none was since it was forgotten. */
+    /** Returns the tree that was read last, or null if there has been no read since the last reset. */
     @Nullable
     String tree() {
         return tree;
     }
 
-    /** Whether it has been the same for half a minute, each time after all that was written before. */
+    /** Returns whether the tree has been unchanged for half a minute, with each read following all earlier writes. */
     boolean isSettled() {
         return reads * NAP_MILLIS >= SETTLED_MILLIS;
     }

@@ -18,46 +18,48 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Seeds of an ensemble of ZooKeeper servers: each draws its own faults, size and settings.
+ * Generates plans for a ZooKeeper ensemble. Each seed has its own faults, ensemble size and settings.
  *
- * @param version of ZooKeeper
- * @param known texts of violations that runs go past
+ * @param version the ZooKeeper version
+ * @param known texts of violations that runs ignore
  */
 public record ZooKeeper(String version, List<String> known) implements PlanSource {
     public static final String NAME = "zookeeper";
     public static final String USUAL_VERSION = "3.9.5";
 
-    /** The word by which a fault means whoever leads. */
+    /** The fault target that names the current leader. */
     static final String LEADER = "leader";
 
-    /** How long a node is in use, so that what was left open there does not burden the check of the whole history. */
+    /**
+     * How long a znode is used, so that its indeterminate operations do not slow down the check of the whole history.
+     */
     private static final long NODE_NANOS = 10_000_000_000L;
 
     /** ZooKeeper does not sync its first snapshot, so faults wait until XFS, the slower file system, has made it durable. */
     private static final int CALM_MILLIS = 70_000;
 
-    /** All but damage to what is durable, which nothing in ZooKeeper is made for. */
+    /** All kinds except corruption of durable data, which ZooKeeper is not designed to survive. */
     private static final List<FaultKind> KINDS =
             Stream.of(FaultKind.values()).filter(kind -> !kind.damages()).toList();
 
     /**
-     * In so many seeds there is one with syncs that fail: servers of all versions so far may go on with what they did not log, so that such
-     * seeds end early and find nothing else.
+     * One in this many seeds has failing syncs. Servers of all versions so far may continue with transactions that they
+     * did not log, so such seeds end early and find nothing else.
      */
     private static final int SYNCS_FAIL_ONE_IN = 4;
 
-    /** @throws IllegalArgumentException if no version is written so */
+    /** @throws IllegalArgumentException if the version is malformed */
     public ZooKeeper {
         Release.checkVersion(version);
         known = List.copyOf(known);
     }
 
-    /** Seeds that end with whatever is violated first. */
+    /** Creates a source whose runs end at their first violation. */
     public ZooKeeper(String version) {
         this(version, List.of());
     }
 
-    /** Texts of violations that a run of a plan goes past. */
+    /** Returns the texts of the violations that a run of the plan ignores. */
     public static List<String> known(Plan plan) {
         return plan.scenario().equals(NAME) && plan.knobs().containsKey("version")
                 ? EnsembleSettings.fromText(plan.knobs()).known()

@@ -38,11 +38,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an ensemble: first a calm in which its files reach the disks; then clients and faults; then the faults end, the ensemble has to
- * answer and all servers to show the same, and once more after all were killed. Last, what the clients saw is judged.
+ * One run of an ensemble. An initial quiet period lets the servers' files become durable, and then clients and faults
+ * run. After the faults end, the ensemble must respond and all servers must show the same tree, and again after all
+ * servers have been killed. Finally, the clients' history is checked.
  */
 public final class ZooKeeperRun {
-    /** What is counted in it. */
+    /** The counters of a run. */
     static final List<Count> COUNTS = List.of(
             Count.OPERATIONS_DONE,
             Count.DONE_UNDER_FAULTS,
@@ -75,7 +76,7 @@ public final class ZooKeeperRun {
     private @Nullable Ledger ledger;
     private @Nullable Sim sim;
 
-    /** Whether the run is no longer wanted at a time of the world; null if it is to be played to its end. */
+    /** Tests whether to abandon the run at a simulated time; null to run to the end. */
     private @Nullable LongPredicate givesUp;
 
     /** Whether the faults have ended. */
@@ -89,7 +90,7 @@ public final class ZooKeeperRun {
     /**
      * Runs a plan.
      *
-     * @throws IllegalArgumentException if it makes no sense for an ensemble
+     * @throws IllegalArgumentException if the plan is invalid for an ensemble
      */
     public static ZooKeeperRun of(Plan plan, Trace trace) {
         warmUp(plan);
@@ -97,10 +98,10 @@ public final class ZooKeeperRun {
     }
 
     /**
-     * What a plan violates before the run is given up; null if nothing.
+     * Returns the violation that a plan causes before its run is abandoned, or null.
      *
-     * @param givesUp asked often, with the time of the world
-     * @throws IllegalArgumentException if the plan makes no sense for an ensemble
+     * @param givesUp called frequently with the simulated time
+     * @throws IllegalArgumentException if the plan is invalid for an ensemble
      */
     public static @Nullable Violation violation(Plan plan, LongPredicate givesUp) {
         warmUp(plan);
@@ -132,7 +133,7 @@ public final class ZooKeeperRun {
         }
     }
 
-    /** What each client has to do. */
+    /** Returns the planned calls of each client. */
     private List<List<Due>> calls() {
         List<List<Due>> calls = new ArrayList<>();
         for (int client = 0; client < settings.clients(); client++) {
@@ -187,7 +188,7 @@ public final class ZooKeeperRun {
         time(playing).pass(Duration.ofNanos(settings.end()));
         counts.add(Count.DONE_UNDER_FAULTS, done());
         playing.heal();
-        playing.runFor(Duration.ofSeconds(1)); // for who still stops over a fault from before
+        playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
         healed = true;
         demand(playing, ensemble, classes.find(type));
         if (!ensemble.isLost()) {
@@ -199,7 +200,9 @@ public final class ZooKeeperRun {
         return new LimitedTime(playing, givesUp);
     }
 
-    /** Hears that a server does not start. Once the faults are over that is a violation, unless it is a known one. */
+    /**
+     * Handles a server that fails to start. After the faults have ended, that is a violation unless it is a known one.
+     */
     private boolean mayBeRenewed(Sim playing, int server, String why) {
         playing.always("Starts", !healed, () -> "zk" + server + " cannot start on a disk that is well: " + why);
         return healed;
@@ -246,7 +249,10 @@ public final class ZooKeeperRun {
         }
     }
 
-    /** Has every client read every node. Returns false if that can no longer be asked for, over something known. */
+    /**
+     * Makes every client read every znode. Returns false if a known violation means that responses can no longer be
+     * required.
+     */
     private boolean answer(Sim playing, Ensemble ensemble, List<String> nodes) {
         callers.forEach(caller -> caller.probe(nodes));
         boolean answered =
@@ -258,7 +264,10 @@ public final class ZooKeeperRun {
         return answered && !ensemble.isLost();
     }
 
-    /** States that no disk lacks a transaction, which need not show in the nodes: others may have changed them since. */
+    /**
+     * Checks that no disk lacks a transaction. A gap need not show in the znodes, which later transactions may have
+     * overwritten.
+     */
     private void checkLogs(Sim playing, Ensemble ensemble) {
         Set<Long> shown = Objects.requireNonNull(ledger).transactions();
         for (Machine server : ensemble.machines()) {
@@ -275,7 +284,10 @@ public final class ZooKeeperRun {
         }
     }
 
-    /** Waits until all servers show the same nodes, and returns those; null if they never do, over something known. */
+    /**
+     * Waits until all servers show the same tree, and returns it. Returns null if they never agree because of a known
+     * violation.
+     */
     private @Nullable String agree(Sim playing, Ensemble ensemble) {
         readers.forEach(TreeReader::forget);
         time(playing)
@@ -331,9 +343,9 @@ public final class ZooKeeperRun {
         counts.add(Count.SIMULATED_MILLIS, played.world().now() / 1_000_000);
     }
 
-    // What became of it.
+    // Results.
 
-    /** The first thing that went wrong; null if nothing did. */
+    /** Returns the first violation, or null. */
     public @Nullable Violation violation() {
         dev.ariadne.sim.check.Violation first = played().violation();
         return first == null ? null : new Violation(first.check(), first.at(), 0, first.detail());
@@ -343,7 +355,7 @@ public final class ZooKeeperRun {
         return counts;
     }
 
-    /** What was violated, and known. */
+    /** Returns the known violations that occurred. */
     public SortedMap<String, Long> situations() {
         TreeMap<String, Long> situations = new TreeMap<>();
         played().checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));

@@ -1,6 +1,6 @@
 /**
- * Ensembles of ZooKeeper, unmodified, as another system whose seeds can be run. Nothing of it is on our class path: {@link
- * dev.ariadne.scenarios.zookeeper.Release} fetches it.
+ * Simulates unmodified ZooKeeper ensembles. ZooKeeper is not on our class path; {@link
+ * dev.ariadne.scenarios.zookeeper.Release} downloads it.
  */
 @NullMarked
 package dev.ariadne.scenarios.zookeeper;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PowerLossTest {
-    /** A file of texts, each after its length and a hash. What is not whole at the end of the file is cut off. */
+    /** A log of texts, each preceded by its length and a hash. An incomplete record at the end is truncated. */
     private static final String LOG = """
             package stores;
 
@@ -113,7 +113,7 @@ class PowerLossTest {
     }
 
     @Test
-    void what_is_synced_is_there() {
+    void synced_data_survives() {
         PowerLoss runs = runs("SyncedLog", Duration.ZERO);
         for (long seed = 1; seed <= 3; seed++) {
             assertThat(runs.play(seed, new Trace())).as("seed %s", seed).isNull();
@@ -121,14 +121,14 @@ class PowerLossTest {
     }
 
     @Test
-    void what_is_not_synced_is_lost() {
+    void unsynced_data_is_lost() {
         Violation lost = requireNonNull(runs("Log", Duration.ZERO).play(1, new Trace()));
         assertThat(lost.check()).isEqualTo("Keeps");
         assertThat(lost.detail()).matches("Log lost \\d+ of \\d+ commits, the first \\d+ ms before the power failed");
     }
 
     @Test
-    void a_store_that_may_lose_commits_is_asked_until_the_last_failure() {
+    void permitted_loss_does_not_end_the_run_before_the_last_power_loss() {
         Violation lost = requireNonNull(runs("Log", Duration.ofDays(1)).play(1, new Trace()));
         assertThat(lost.detail()).contains(" commits as announced, the first ");
         assertThat(lost.at())
@@ -136,7 +136,7 @@ class PowerLossTest {
     }
 
     @Test
-    void who_does_not_open_again_says_why() {
+    void store_that_fails_to_reopen_reports_the_reason() {
         Violation closed = requireNonNull(runs("BrokenLog", Duration.ofDays(1)).play(1, new Trace()));
         assertThat(closed.check()).isEqualTo("Opens");
         assertThat(closed.detail())

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads all lists and appends to one of them, again and again, and tells the checker what it does. */
+/** Repeatedly reads all lists and appends to one of them, and reports each transaction to the checker. */
 final class StoreClient implements Booted {
     static final int STORE = 1;
 

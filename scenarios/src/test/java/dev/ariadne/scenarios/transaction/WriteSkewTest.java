@@ -15,7 +15,7 @@ import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Clients of a store run transactions in the simulator, and the checker looks on. */
+/** Checks the isolation of transactions that clients run against a simulated store. */
 class WriteSkewTest {
     private static void run(Sim sim, boolean checksReads, ConsistencyModel level) {
         OnlineIsolation checker = new OnlineIsolation(ObjectKind.LIST_APPEND, level);
@@ -39,12 +39,12 @@ class WriteSkewTest {
     }
 
     @SimTest(seeds = 20)
-    void one_that_does_not_still_has_snapshots(Sim sim) {
+    void store_without_read_checks_provides_snapshot_isolation(Sim sim) {
         run(sim, false, ConsistencyModel.STRONG_SNAPSHOT_ISOLATION);
     }
 
     @Test
-    void its_write_skew_is_found_and_explained() {
+    void write_skew_is_found_and_explained() {
         Violation violation = Sim.play(
                         sim -> run(sim, false, ConsistencyModel.STRICT_SERIALIZABLE), 1, Budget.USUAL, new Trace())
                 .violation();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the answers of an ensemble. */
+/** Tests how an ensemble's responses are recorded and checked. */
 class CallerTest {
     private final List<String> complaints = new ArrayList<>();
     private final Ledger ledger = new Ledger(complaints::add);
@@ -29,7 +29,7 @@ class CallerTest {
     }
 
     @Test
-    void a_conditional_set_on_a_node_that_was_made_anew_is_a_plain_write() {
+    void conditional_set_on_a_recreated_znode_is_a_plain_write() {
         Caller caller = caller(0, "create a x", "cas a y");
         caller.apply(List.of());
         caller.apply(answer("x", 7, 7, 0));
@@ -38,7 +38,7 @@ class CallerTest {
     }
 
     @Test
-    void an_acknowledged_write_that_is_gone_is_found() {
+    void lost_acknowledged_write_is_detected() {
         Caller caller = caller(0, "create a x", "read a");
         caller.apply(List.of());
         caller.apply(answer("x", 7, 7, 0));
@@ -47,7 +47,7 @@ class CallerTest {
     }
 
     @Test
-    void a_lost_connection_leaves_the_outcome_open() {
+    void connection_loss_makes_the_operation_indeterminate() {
         Caller caller = caller(0, "create a x", "read a");
         caller.apply(List.of());
         caller.apply(List.of("CONNECTIONLOSS", 1L));
@@ -58,7 +58,7 @@ class CallerTest {
     }
 
     @Test
-    void a_transaction_before_one_that_was_known_is_found() {
+    void write_with_a_zxid_below_a_known_one_is_detected() {
         Caller one = caller(0, "set a x");
         Caller other = caller(1, "set b y");
         one.apply(List.of());
@@ -69,7 +69,7 @@ class CallerTest {
     }
 
     @Test
-    void a_transaction_that_means_two_things_is_found() {
+    void zxid_with_two_different_states_is_detected() {
         Caller one = caller(0, "look a");
         Caller other = caller(1, "look a");
         one.apply(List.of());
@@ -80,7 +80,7 @@ class CallerTest {
     }
 
     @Test
-    void a_session_that_goes_back_is_found_and_a_new_one_may() {
+    void only_a_new_session_may_see_older_state() {
         Caller caller = caller(0, "look a", "look a", "look a");
         caller.apply(List.of());
         caller.apply(answer("x", 3, 9, 4));

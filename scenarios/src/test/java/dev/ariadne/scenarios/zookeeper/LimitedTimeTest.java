@@ -18,14 +18,14 @@ class LimitedTimeTest {
     }
 
     @Test
-    void a_run_that_is_no_longer_wanted_ends_soon() {
+    void abandoned_run_ends_soon() {
         Sim passing = play(sim -> new LimitedTime(sim, now -> now >= 1_050_000_000).pass(ALL));
         assertThat(Objects.requireNonNull(passing.violation()).check()).isEqualTo(LimitedTime.OVER);
         assertThat(passing.world().now()).isEqualTo(1_100_000_000);
     }
 
     @Test
-    void all_the_time_passes_in_one_that_is_wanted() {
+    void run_that_is_not_abandoned_uses_its_full_time() {
         for (Sim sim : new Sim[] {
             play(one -> new LimitedTime(one, null).pass(ALL)), play(one -> new LimitedTime(one, now -> false).pass(ALL))
         }) {
@@ -35,7 +35,7 @@ class LimitedTimeTest {
     }
 
     @Test
-    void a_condition_is_awaited_as_long_as_it_is_wanted() {
+    void condition_is_awaited_until_the_run_is_abandoned() {
         Sim waiting = play(sim -> {
             sim.after(Duration.ofSeconds(2), () -> sim.note("asks again"));
             new LimitedTime(sim, now -> now >= 1_000_000_000).await(() -> false, ALL);

@@ -26,14 +26,14 @@ class TransactionLogTest {
     }
 
     @Test
-    void the_last_transactions_of_a_leader_are_missed_if_somebody_was_shown_them() {
+    void missing_last_transactions_of_an_epoch_are_a_hole_if_a_client_saw_them() {
         TransactionLog log = log(List.of(FIRST + 1, SECOND + 1), 0L);
         assertThat(log.hole(List.of())).isEmpty();
         assertThat(log.hole(List.of(FIRST + 2))).hasValue(FIRST + 2);
     }
 
     @Test
-    void what_a_snapshot_had_when_the_log_went_on_is_there() {
+    void gap_covered_by_an_earlier_snapshot_is_not_a_hole() {
         assertThat(log(List.of(FIRST + 1, FIRST + 5), FIRST + 4).hole(List.of(FIRST + 2)))
                 .isEmpty();
     }
@@ -45,7 +45,7 @@ class TransactionLogTest {
     }
 
     @Test
-    void what_is_not_there_yet_may_still_come() {
+    void transactions_after_the_end_of_the_log_are_not_a_hole() {
         assertThat(log(List.of(FIRST + 1), 0L).hole(List.of(FIRST + 2))).isEmpty();
     }
 }

@@ -23,7 +23,7 @@ class ZooKeeperTest {
     private static final ZooKeeper USUAL = new ZooKeeper(ZooKeeper.USUAL_VERSION);
 
     @Test
-    void plans_say_all_that_a_run_needs() throws Exception {
+    void plan_contains_all_settings_of_a_run() throws Exception {
         for (long seed = 1; seed <= 20; seed++) {
             Plan plan = USUAL.plan(seed);
             assertThat(PlanText.read(PlanText.write(plan))).isEqualTo(plan);
@@ -36,7 +36,7 @@ class ZooKeeperTest {
     }
 
     @Test
-    void plans_of_bugs_that_were_found_make_sense() throws Exception {
+    void saved_plans_of_found_bugs_are_valid() throws Exception {
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "found"))) {
             for (Path file : files.toList()) {
                 Plan plan = PlanText.read(Files.readString(file));
@@ -49,13 +49,13 @@ class ZooKeeperTest {
     }
 
     @Test
-    void a_plan_has_long_values_in_short() {
+    void plan_abbreviates_long_values() {
         assertThat(PlannedCall.parse("client=0 set a x*9000").value()).isEqualTo("x".repeat(9000));
         assertThat(PlannedCall.parse("client=0 set a x*").value()).isEqualTo("x*");
     }
 
     @Test
-    void a_plan_says_what_its_run_goes_past() throws Exception {
+    void plan_lists_the_violations_that_its_run_ignores() throws Exception {
         List<String> known = List.of("cached out of order", "it's older");
         Plan plan = new ZooKeeper(ZooKeeper.USUAL_VERSION, known).plan(3);
         assertThat(ZooKeeper.known(PlanText.read(PlanText.write(plan)))).isEqualTo(known);
@@ -64,7 +64,7 @@ class ZooKeeperTest {
     }
 
     @Test
-    void plans_that_make_no_sense_are_refused() {
+    void invalid_plans_are_rejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> EnsembleSettings.fromText(Map.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> EnsembleSettings.fromText(Map.of("version", "../../x")));
         assertThatIllegalArgumentException()
