@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What many runs of a scenario came to, and whether they tried anything at all. */
+/** The combined results of many runs of a scenario, including whether the runs exercised anything. */
 final class BatchReport {
     private final PlanSource scenario;
     private final Counts counts = new Counts();
 
-    /** In how many runs each situation was met. */
+    /** The number of runs that reached each situation. */
     private final SortedMap<String, Long> situations = new TreeMap<>();
 
     private final SortedMap<String, Effect> effects = new TreeMap<>();
@@ -50,7 +50,7 @@ final class BatchReport {
         return failures;
     }
 
-    /** All that the batch knows, as names and numbers from which {@link #add(List)} makes it again. */
+    /** Serializes the report as names and numbers, from which {@link #add(List)} restores it. */
     List<List<String>> toLines() {
         List<List<String>> lines = new ArrayList<>();
         lines.add(line("runs", runs, failures, committedUnderFaults, changedLeaders, undecided));
@@ -70,7 +70,7 @@ final class BatchReport {
                 .toList();
     }
 
-    /** Adds a line of another batch of the same scenario. */
+    /** Merges a line from another batch of the same scenario. */
     void add(List<String> line) {
         long[] values = line.stream().skip(1).mapToLong(Long::parseLong).toArray();
         List<String> name = Splitter.on(' ').limit(2).splitToList(line.get(0));
@@ -90,7 +90,7 @@ final class BatchReport {
         }
     }
 
-    /** What no run of such a scenario can be without; empty if nothing is missing. */
+    /** Returns the activities that the scenario requires but that did not occur in the batch. */
     List<String> missing() {
         List<String> missing = new ArrayList<>();
         require(Count.OPERATIONS_DONE, "no operation completed", missing);
@@ -111,7 +111,7 @@ final class BatchReport {
         }
     }
 
-    /** What the batch came to, in a line or two. */
+    /** Prints a summary of one or two lines. */
     void print(PrintWriter out, double seconds) {
         out.printf(Locale.ROOT, "%s, %,d seeds in %.1f s: ", scenario.text(), runs, seconds);
         out.println(failures == 0 ? "nothing found" : failures + " of " + runs + " seeds failed");
@@ -121,7 +121,7 @@ final class BatchReport {
         }
     }
 
-    /** What happened in all runs, and what never did. */
+    /** Prints the statistics of all runs, including the events that never occurred. */
     void printStats(PrintWriter out) {
         out.printf(Locale.ROOT, "  %-24s %15s %12s%n", "what happened", "in all", "a seed");
         for (Count count : scenario.counts()) {

@@ -135,7 +135,7 @@ final class BenchCommand implements Callable<Integer> {
     private int checker() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         new TransactionTable(out).print(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
-        new FacadeTable(out).print(); // while Clojure has not started
+        new FacadeTable(out).print(); // before Clojure has started
         CheckerTable table = new CheckerTable(out);
         if (histories == null) {
             out.println("no recorded histories: pass their directory with --histories");

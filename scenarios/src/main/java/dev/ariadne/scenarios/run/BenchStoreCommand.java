@@ -119,7 +119,7 @@ final class BenchStoreCommand implements Callable<Integer> {
         }
     }
 
-    /** Also when the process is told to end: its nodes end with it, and might still be writing. */
+    /** Also runs when the process is terminated. Its nodes end with it, and may still be writing. */
     private static void delete(Path directory) {
         for (int i = 0; i < DELETIONS_MAX && Files.exists(directory); i++) {
             try {

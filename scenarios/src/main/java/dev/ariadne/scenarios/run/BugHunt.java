@@ -11,22 +11,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How planted changes are looked for: bugs and benign changes by the oracles, in ranges of seeds; leaks by running seeds twice.
+ * The settings for detecting planted changes. Bugs and benign changes are checked by the oracles over ranges of seeds,
+ * and determinism leaks by running seeds twice.
  *
- * @param ranges of seeds; null for as many as are usual for the kind of change
- * @param seeds in each range; likewise
- * @param jobs at a time; null for one a processor
+ * @param ranges the number of seed ranges; null for the default of the change's kind
+ * @param seeds the number of seeds in each range; null for the default
+ * @param jobs the number of concurrent runs; null for one per processor
  */
 record BugHunt(
         @Nullable Integer ranges,
         @Nullable Long seeds,
         @Nullable Integer jobs) {
-    /** What a leak is caught by. */
+    /** The check that detects a determinism leak. */
     static final String PROOF = "prove";
 
     private static final Pattern DIFFERS = Pattern.compile(".* DIFFER, first seed (\\d+)");
 
-    /** Whether changes of this kind show in runs at all; what breaks the simulator is for its own tests. */
+    /**
+     * Returns whether runs can detect this kind of change. Changes that break the simulator are left to its own tests.
+     */
     static boolean hunts(Kind kind) {
         return kind != Kind.HARNESS;
     }
@@ -39,7 +42,7 @@ record BugHunt(
         return bug.kind() == Kind.LEAK ? 20 : seeds != null ? seeds : bug.kind() == Kind.BENIGN ? 500 : 600;
     }
 
-    /** @throws UsageException if the run breaks down */
+    /** @throws UsageException if the run fails unexpectedly */
     Caught run(PlantedBug bug, PlantedJvm planted) throws IOException {
         return new Caught(bug, seeds(bug), bug.kind() == Kind.LEAK ? leak(bug, planted) : firsts(bug, planted));
     }

@@ -13,27 +13,30 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of planted bugs on one commit: a file to which each is added when it is done, so that a measurement which takes an hour can
- * be cut short and go on. One line a bug, with tabs between its name, the hash of its change, the scenario, the number of seeds in a
- * range, and what each range found first.
+ * The results of the planted bugs for one commit. Each result is appended to a file when it is complete, so that an
+ * hour-long measurement can be interrupted and resumed. Each line has tab-separated fields: the bug's name, the hash of
+ * its change, the scenario, the number of seeds in a range, and the first failure of each range.
  */
 final class BugResults {
-    /** Null for a changed tree, of which nothing is kept: nobody could say what it was. */
+    /**
+     * Null if the working tree has uncommitted changes. Such results are not saved, because no commit identifies the
+     * code.
+     */
     private final @Nullable Path file;
 
-    /** By all but the last of the fields. */
+    /** Keyed by all fields except the last. */
     private final Map<String, List<First>> kept = new TreeMap<>();
 
     private BugResults(@Nullable Path file) {
         this.file = file;
     }
 
-    /** None, and none will be kept. */
+    /** Returns empty results that are never saved. */
     static BugResults ofChangedTree() {
         return new BugResults(null);
     }
 
-    /** @throws UsageException if the file is there and holds anything else */
+    /** @throws UsageException if the file exists and has another format */
     static BugResults of(Path folder, String commit) throws IOException {
         Path file = folder.resolve(commit + ".tsv");
         BugResults results = new BugResults(file);
@@ -59,7 +62,7 @@ final class BugResults {
         }
     }
 
-    /** What is known of a bug; null if it was not run so. */
+    /** Returns the saved result of a bug, or null if it has not been run with these parameters. */
     @Nullable
     Caught find(PlantedBug bug, long seeds, int ranges) {
         List<First> firsts = kept.get(key(bug, seeds));

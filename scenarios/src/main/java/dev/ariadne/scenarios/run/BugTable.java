@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Shows what became of planted bugs, for people and for their documents. */
+/** Formats the results of planted bugs for the terminal and for the documentation. */
 final class BugTable {
     private BugTable() {}
 
@@ -54,7 +54,7 @@ final class BugTable {
         return caught.found() + " of " + caught.ranges().size();
     }
 
-    /** As a table of Markdown. */
+    /** Prints a Markdown table. */
     static void markdown(PrintWriter out, List<Caught> all) {
         out.println(
                 "| change | rows | what is different | scenario | found | median seed | first oracle | right reason |");
@@ -74,7 +74,7 @@ final class BugTable {
         }
     }
 
-    /** How many of each kind are as they should be. */
+    /** Summarizes how many changes of each kind had the expected result. */
     static String sum(List<Caught> all) {
         return Joiner.on(", ")
                 .join(

@@ -121,7 +121,7 @@ final class BugsCommand implements Callable<Integer> {
         return wrong == 0 ? 0 : 1;
     }
 
-    // ---- finding them
+    // Running the planted bugs.
 
     private int run(Checkout checkout, List<PlantedBug> bugs) throws IOException {
         String commit = checkout.commit();
@@ -177,7 +177,7 @@ final class BugsCommand implements Callable<Integer> {
         return results == null ? checkout.results() : results;
     }
 
-    /** Of the seeds that found a bug for the right reason, the first whose plan comes out small. */
+    /** Saves the first plan that shrinks well, among the seeds in which an expected oracle found the bug. */
     private void savePlan(Caught caught, PlantedJvm planted) throws IOException {
         PlantedBug bug = caught.bug();
         if (bug.hasPlan() && Proofs.objection(bug, bug.plan(), planted) == null) {

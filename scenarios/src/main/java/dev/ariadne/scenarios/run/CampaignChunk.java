@@ -9,11 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a row of seeds of one scenario came to, small enough that a line of a file holds it.
+ * The result of consecutive seeds of one scenario, small enough for one line of a file.
  *
- * @param failures of each failed run, what would show it again: the seed and the oracle, as in {@code 17:OneVote}
- * @param met the situations that any of the runs came into
- * @param felt the kinds of faults that changed anything in any of them
+ * @param failures the seed and the oracle of each failed run, as in {@code 17:OneVote}
+ * @param met the situations that at least one run reached
+ * @param felt the kinds of faults that had an effect in at least one run
  */
 record CampaignChunk(
         Scenario scenario,
@@ -68,7 +68,7 @@ record CampaignChunk(
                         comma.join(felt));
     }
 
-    /** @throws IllegalArgumentException if the line is none */
+    /** @throws IllegalArgumentException if the line is malformed */
     static CampaignChunk parse(String line) {
         List<String> fields = Splitter.on('\t').splitToList(line);
         if (fields.size() != 8) {

@@ -10,28 +10,28 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a planted bug.
+ * The result of running a planted bug.
  *
- * @param seeds in each range
- * @param ranges what each range found first, the first range first
+ * @param seeds the number of seeds in each range
+ * @param ranges the first failure of each range, in order
  */
 record Caught(PlantedBug bug, long seeds, List<First> ranges) {
     /**
      * The first failure of a range.
      *
-     * @param ordinal of its seed within the range, from 1; zero if there was none
-     * @param oracle that failed; empty if none did
+     * @param ordinal the position of its seed within the range, from 1; zero if no seed failed
+     * @param oracle the oracle that failed; empty if no seed failed
      */
     record First(long ordinal, String oracle) {
         static final First NONE = new First(0, "");
 
-        /** As {@code 17:Recovery}, or {@code -} for none. */
+        /** Returns text such as {@code 17:Recovery}, or {@code -} if no seed failed. */
         @Override
         public String toString() {
             return this.equals(NONE) ? "-" : ordinal + ":" + oracle;
         }
 
-        /** @throws IllegalArgumentException if it is none */
+        /** @throws IllegalArgumentException if the text is malformed */
         static First parse(String text) {
             if (text.equals("-")) {
                 return NONE;
@@ -52,12 +52,12 @@ record Caught(PlantedBug bug, long seeds, List<First> ranges) {
         ranges = List.copyOf(ranges);
     }
 
-    /** In how many ranges something failed. */
+    /** Returns the number of ranges with a failure. */
     long found() {
         return ranges.stream().filter(first -> !first.isNone()).count();
     }
 
-    /** In how many an oracle failed that should. */
+    /** Returns the number of ranges in which an expected oracle failed. */
     long rightly() {
         List<String> expected = bug.kind() == Kind.LEAK ? List.of(BugHunt.PROOF) : bug.expected();
         return ranges.stream()
@@ -65,12 +65,12 @@ record Caught(PlantedBug bug, long seeds, List<First> ranges) {
                 .count();
     }
 
-    /** Whether it is what should come of this change. */
+    /** Returns whether this is the expected result for the change. */
     boolean isAsExpected() {
         return bug.kind() == Kind.BENIGN ? found() == 0 : rightly() > 0;
     }
 
-    /** The ordinal in the middle; a range that found nothing counts as more than any. */
+    /** Returns the median ordinal. A range without a failure counts as larger than any ordinal. */
     String median() {
         List<Long> ordinals = ranges.stream()
                 .map(first -> first.isNone() ? Long.MAX_VALUE : first.ordinal())
@@ -82,7 +82,7 @@ record Caught(PlantedBug bug, long seeds, List<First> ranges) {
                 : String.format(Locale.ROOT, "%,d", median);
     }
 
-    /** The oracle that most ranges failed; null if none did. */
+    /** Returns the oracle that failed in the most ranges, or null if no oracle failed. */
     @Nullable
     String oracle() {
         Map<String, Integer> counts = new TreeMap<>();
@@ -97,7 +97,7 @@ record Caught(PlantedBug bug, long seeds, List<First> ranges) {
                 .orElse(null);
     }
 
-    /** Whether it was found for the right reason, in a word or two. */
+    /** Describes in a word or two whether an expected oracle found the bug. */
     String verdict() {
         if (bug.kind() == Kind.BENIGN) {
             return found() == 0 ? "rightly" : "false alarm";

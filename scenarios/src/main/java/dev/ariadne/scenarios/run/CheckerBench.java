@@ -12,35 +12,39 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Measures what verdicts cost: the processor time of the calling thread from a history in memory to its verdict, without an order. */
+/**
+ * Measures the calling thread's processor time for checking an in-memory history, without producing a linearization.
+ */
 final class CheckerBench {
-    /** Long enough for the clock, short enough for a table. */
+    /** Long enough for the clock's resolution, and short enough for a whole table. */
     private static final long SAMPLE_NANOS = 2_000_000;
 
     private static final int SAMPLES = 11;
 
-    /** A cell that has cost so much is not measured again. */
+    /** A cell that has taken this long is not measured again. */
     private static final long CELL_NANOS = 1_000_000_000;
 
-    /** For what the JVM compiles only once it sees a history of that size: so often, unless it takes so long. */
+    /**
+     * Warm-up repetitions for code that the JVM compiles only for a history of that size. A time limit also applies.
+     */
     private static final int WARM_UP_TIMES = 150;
 
     private static final long WARM_UP_NANOS = 1_500_000_000;
 
-    /** Steps of the model for each object. */
+    /** The number of model steps allowed for each object. */
     private static final long STEP_BUDGET = 2_000_000;
 
     /** An engine and its name. */
     record Contender(String name, Engine engine) {}
 
-    /** A history to be judged, and the right answer. */
+    /** A history to check, and the correct verdict. */
     record Subject(String name, Model<?> model, History history, Answer expected) {}
 
     /**
-     * What a contender made of a subject.
+     * The result of one engine on one history.
      *
-     * @param answer null if it cannot judge the like
-     * @param nanos median
+     * @param answer null if the engine does not support such a history
+     * @param nanos the median time
      */
     record Measured(@Nullable Answer answer, double nanos) {
         private static final Measured REFUSED = new Measured(null, Double.NaN);
@@ -52,7 +56,7 @@ final class CheckerBench {
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** Lets the JVM compile what {@code contender} does with such subjects. */
+    /** Lets the JVM compile the code that {@code contender} runs for such subjects. */
     void warmUp(Contender contender, List<Subject> subjects, long nanos) {
         long begin = threads.getCurrentThreadCpuTime();
         while (threads.getCurrentThreadCpuTime() - begin < nanos) {
@@ -62,7 +66,7 @@ final class CheckerBench {
         }
     }
 
-    /** The same for one subject, so long as the JVM needs to see that this is what it is about now. */
+    /** Warms up for one subject, long enough for the JVM to adapt to it. */
     void warmUp(Contender contender, Subject subject) {
         long begin = threads.getCurrentThreadCpuTime();
         for (int i = 0; i < WARM_UP_TIMES && threads.getCurrentThreadCpuTime() - begin < WARM_UP_NANOS; i++) {
@@ -101,7 +105,7 @@ final class CheckerBench {
                             contender.engine(), subject.model(), subject.history(), Limits.steps(STEP_BUDGET))
                     .answer();
         } catch (IllegalArgumentException e) {
-            return null; // not of its kind
+            return null; // the engine does not support this history
         }
     }
 }

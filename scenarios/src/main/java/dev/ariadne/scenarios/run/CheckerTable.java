@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
 
-/** What verdicts cost, engine by engine, as text. */
+/** Prints the checking time of each engine as a table. */
 final class CheckerTable {
     private static final long SEED = 7193;
     private static final long WARM_UP_NANOS = 1_000_000_000;
@@ -30,7 +30,7 @@ final class CheckerTable {
             .map(engine -> new Contender(engine.getKey(), engine.getValue()))
             .toList();
 
-    /** Histories that differ in nothing but their length. */
+    /** Histories that differ only in length. */
     private record Family(String name, String model, List<Integer> lengths, IntFunction<SyntheticHistory> history) {
         Answer expected() {
             return history.apply(lengths.get(0)).staleAfter() == SyntheticHistory.NEVER
@@ -74,7 +74,7 @@ final class CheckerTable {
         out.println();
     }
 
-    /** Prints a row for each synthetic history, and how it grew from the one before it. */
+    /** Prints a row for each synthetic history, with the growth in time relative to the previous one. */
     void printSynthetic(int longest) {
         List<Subject> shortest = families().stream()
                 .map(family -> family.subject(family.lengths().get(0)))
@@ -144,7 +144,7 @@ final class CheckerTable {
                 "%-58s %,10d",
                 subject.name(),
                 subject.history().operations().size());
-        // all of them first: while the others run, what the JVM compiles for one is done
+        // warm up all engines first, so that the JVM finishes compiling one while the others run
         CONTENDERS.forEach(contender -> bench.warmUp(contender, subject));
         List<Measured> row = new ArrayList<>();
         for (Contender contender : CONTENDERS) {

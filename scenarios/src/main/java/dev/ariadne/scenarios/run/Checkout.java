@@ -17,13 +17,13 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The sources from which this program was built, and changed copies of them. Only the folder of copies, which a build may delete, is
- * ever written to.
+ * The source tree from which this program was built, and patched copies of it. Only the folder of copies is ever
+ * written to, and a build may delete that folder.
  *
- * @param root folder of the modules
+ * @param root the folder that contains the modules
  */
 record Checkout(Path root) {
-    /** The one this class was compiled from. */
+    /** Returns the checkout from which this class was compiled. */
     static Checkout ofThisProgram() {
         try {
             Path classes = Path.of(Checkout.class
@@ -41,17 +41,17 @@ record Checkout(Path root) {
         }
     }
 
-    /** Where the patches are. */
+    /** Returns the folder of the patches. */
     Path bugs() {
         return root.resolve("scenarios/bugs");
     }
 
-    /** Where their results are kept; a build may delete them. */
+    /** Returns the folder of their results, which a build may delete. */
     Path results() {
         return root.resolve("scenarios/target/bugs-results");
     }
 
-    /** The commit that is checked out, shortened, and marked if the sources have changed since. */
+    /** Returns the abbreviated current commit, with a mark if there are uncommitted changes. */
     String commit() throws IOException {
         Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
                 .directory(root.toFile())
@@ -65,16 +65,16 @@ record Checkout(Path root) {
         return said;
     }
 
-    /** @throws UsageException if the patch does not apply to the sources as they are */
+    /** @throws UsageException if the patch does not apply to the current sources */
     void check(PlantedBug bug) throws IOException {
         git(bug, "--check");
     }
 
     /**
-     * Compiles a changed copy of the modules that a bug is in.
+     * Compiles a patched copy of the modules that a bug changes.
      *
-     * @return folders of classes, to be put in front of the class path
-     * @throws UsageException if the patch does not apply, or what comes out does not compile
+     * @return the class folders to prepend to the class path
+     * @throws UsageException if the patch does not apply, or the result does not compile
      */
     List<Path> plant(PlantedBug bug) throws IOException {
         Path copy = root.resolve("scenarios/target/bugs").resolve(bug.name());
@@ -153,7 +153,7 @@ record Checkout(Path root) {
         return classes;
     }
 
-    /** This program's class path behind some folders. */
+    /** Returns the given folders, followed by this program's class path. */
     static String classPath(List<Path> front) {
         StringBuilder path = new StringBuilder();
         front.forEach(folder -> path.append(folder).append(File.pathSeparator));

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * This program once more, in a JVM that halts for a debugger at an event of the run: in the middle of the code that did it, with all threads
- * standing still.
+ * Reruns this program in a JVM that halts for a debugger at an event of the run. It halts inside the code that caused
+ * the event, with all threads suspended.
  */
 final class DebuggedJvm {
     /** Set in the JVM that halts. */
@@ -25,19 +25,19 @@ final class DebuggedJvm {
         return Boolean.getBoolean(PROPERTY);
     }
 
-    /** Runs the same command where a debugger can take part. Returns its exit code. */
+    /** Runs the same command in a JVM to which a debugger can attach. Returns its exit code. */
     static int run(List<String> arguments, int port) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port + ",onthrow="
-                + Halt.class.getName() + ",launch=true"); // a program must be named here, and this one does nothing
+                + Halt.class.getName() + ",launch=true"); // the option requires a program, and this one does nothing
         command.add("-D" + PROPERTY + "=true");
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(arguments);
         return Checkout.exitOf(new ProcessBuilder(command).inheritIO().start());
     }
 
-    /** Halts once, at an event of a number, or at the first that says something. */
+    /** Halts once, at the event with the given number or at the first event that contains the given text. */
     static Consumer<Event> haltAt(String where, Consumer<Event> before) {
         Predicate<Event> isThere = NUMBER.matcher(where).matches()
                 ? event -> event.number() == Integer.parseInt(where)
@@ -52,16 +52,16 @@ final class DebuggedJvm {
         };
     }
 
-    /** Where the debugger finds itself; its callers are the code that did what was asked for. */
+    /** The method in which the debugger stops. Its callers are the code that caused the requested event. */
     private static void halt() {
         try {
             throw new Halt();
         } catch (Halt debuggerIsGone) {
-            // the run goes on
+            // the run continues
         }
     }
 
-    /** Thrown for the debugger to wake up, and caught at once. */
+    /** Thrown to trigger the debugger, and caught immediately. */
     private static final class Halt extends RuntimeException {
         private static final long serialVersionUID = 1;
     }

@@ -28,26 +28,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Cuts plans that fail down to what the failure needs, and says on one screen what led to it. */
+/** Shrinks failing plans, and explains on one screen how each failure came about. */
 final class Explainer {
-    /** Runs that cutting a plan down may take. */
+    /** The maximum number of runs for shrinking a plan. */
     private static final int TRIALS_MAX = 1_500;
 
-    /** Kinds of failures that are explained at once; who has more will mend these first. */
+    /** The maximum number of failure kinds to explain. A user with more will fix these first. */
     private static final int KINDS_MAX = 3;
 
-    /** What is left out may let the same happen later; that much later, in nanoseconds and beside the time it took before. */
+    /**
+     * Shrinking may delay the failure. The delay may be half of the original failure time plus this many nanoseconds.
+     */
     private static final long LATER_NANOS = 1_000_000_000L;
 
-    /** Of more faults nobody asks what each is for. */
+    /** With more faults than this, the purpose of each is not analyzed. */
     private static final int FAULTS_MAX = 8;
 
-    /** What it may take to see whether all faults that are left are needed, where a run takes seconds. */
+    /** The time allowed for checking that all remaining faults are necessary, when a run takes seconds. */
     private static final long AFTERWARDS_NANOS = 10_000_000_000L;
 
     /**
-     * Under these settings of our own store few operations lead to snapshots, transfers of them and new segments. Under the usual ones a
-     * failure that takes a snapshot takes sixty operations.
+     * Settings with which our store needs few operations to produce snapshots, snapshot transfers and new segments.
+     * With the defaults, a failure that needs a snapshot needs sixty operations.
      */
     private static final List<Map.Entry<Knob, String>> TIGHT = List.of(
             Map.entry(Knob.SNAPSHOT_ENTRIES, "5"),
@@ -59,14 +61,14 @@ final class Explainer {
     private final PrintWriter err;
     private final long secondsMax;
 
-    /** @param secondsMax for how long a plan is cut down at most; what is left then is shown */
+    /** @param secondsMax the time limit for shrinking, after which the smallest plan so far is shown */
     Explainer(PrintWriter out, PrintWriter err, long secondsMax) {
         this.out = out;
         this.err = err;
         this.secondsMax = secondsMax;
     }
 
-    /** Cuts a plan down that fails with a violation, for as long as it still fails in the same way. */
+    /** Shrinks a failing plan for as long as it still fails in the same way. */
     Plan shrink(Plan whole, Violation violation) {
         long deadline = System.nanoTime() + secondsMax * 1_000_000_000L;
         long until = violation.at() + violation.at() / 2 + LATER_NANOS;
@@ -96,7 +98,7 @@ final class Explainer {
         }
     }
 
-    /** The plan up to its violation, with settings that make much of few operations, if it still fails so. */
+    /** Returns the plan up to its violation, with the {@link #TIGHT} settings if it still fails with them. */
     private static Plan firstCut(Plan whole, Violation violation, Predicate<Plan> fails) {
         Plan early = untilThen(whole, violation);
         return Stream.of(tightened(early, TIGHT), tightened(early, TIGHT.subList(0, 1)), early)
@@ -112,7 +114,7 @@ final class Explainer {
         return new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
     }
 
-    /** What was planned for later than the violation had no part in it. */
+    /** Removes everything that was planned after the violation, since it cannot have contributed. */
     private static Plan untilThen(Plan plan, Violation violation) {
         return plan.withFaults(plan.faults().stream()
                         .filter(fault -> fault.at() <= violation.at())
@@ -135,7 +137,9 @@ final class Explainer {
         }
     }
 
-    /** Explains the failure of a seed: with the smallest plan that can be found in time, which is kept in a file. */
+    /**
+     * Explains the failure of a seed with the smallest plan that can be found in time, and saves that plan to a file.
+     */
     void explain(Plan whole, Violation violation) throws IOException {
         Map<TimedFault, Violation> otherwise = new LinkedHashMap<>();
         Plan smallest = whole;
@@ -168,9 +172,9 @@ final class Explainer {
     }
 
     /**
-     * Leaves out what there was no time for, if few faults are left.
+     * Removes unnecessary faults that shrinking had no time for, if few faults remain.
      *
-     * @param otherwise takes what fails without each fault instead
+     * @param otherwise receives the failure that occurs instead without each fault
      */
     private static Plan withNeededFaults(
             Plan plan, Violation violation, Map<TimedFault, Violation> otherwise, BooleanSupplier isOver) {

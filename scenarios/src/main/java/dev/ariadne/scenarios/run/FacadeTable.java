@@ -12,7 +12,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** What a verdict of the Clojure port costs who asks for it from Java: the first time, when Clojure has to start, and later. */
+/**
+ * Measures the cost of calling the Clojure port from Java: for the first call, which starts Clojure, and for later
+ * calls.
+ */
 final class FacadeTable {
     private static final int OPERATIONS = 100;
     private static final int CLIENTS = 10;
@@ -29,7 +32,10 @@ final class FacadeTable {
         this.out = out;
     }
 
-    /** Prints a row for each search. The first of them pays for the start, if nothing in this JVM has used Clojure before. */
+    /**
+     * Prints a row for each search. The first row includes Clojure's start-up, unless this JVM has already used
+     * Clojure.
+     */
     void print() {
         out.printf(Locale.ROOT, "%-58s %16s %16s%n", "Clojure, 100 operations, time of day", "first call", "warm call");
         print("knossos-linear", Knossos::linear);

@@ -15,14 +15,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Failures grouped by what they say, so that one bug that many seeds find is told once. Two are of a kind if the same oracle says nearly the
- * same words; those with a digit, such as names, values and times, do not count.
+ * Groups failures by message, so that a bug that many seeds find is reported once. Two failures are of the same kind if
+ * they have the same oracle and nearly the same words. Words with a digit, such as names, values and times, are
+ * ignored.
  */
 final class FailureKinds {
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final Pattern DIGIT = Pattern.compile(".*\\d.*");
 
-    /** The share of all their words that two texts of a kind have in common. */
+    /** The fraction of their words that two messages of the same kind must share. */
     private static final double ALIKE = 0.6;
 
     private static final int TEXT_SHOWN = 240;
@@ -30,7 +31,7 @@ final class FailureKinds {
 
     private final List<Kind> kinds = new ArrayList<>();
 
-    /** Failures of a kind, for which that of the smallest seed speaks. */
+    /** The failures of one kind, represented by the one with the smallest seed. */
     static final class Kind {
         private final TreeSet<Long> seeds = new TreeSet<>();
         private Plan plan;
@@ -63,7 +64,7 @@ final class FailureKinds {
         }
     }
 
-    /** Whether two failures are of a kind; false if there is none to compare with. */
+    /** Returns whether two failures are of the same kind; false if the first is null. */
     static boolean areAlike(@Nullable Violation one, Violation other) {
         if (one == null || !one.oracle().equals(other.oracle())) {
             return false;
@@ -96,7 +97,7 @@ final class FailureKinds {
         return kind.seeds.size();
     }
 
-    /** The most frequent first. */
+    /** Returns the kinds, the most frequent first. */
     List<Kind> kinds() {
         return kinds.stream()
                 .sorted(Comparator.comparingInt((Kind kind) -> -kind.seeds.size())

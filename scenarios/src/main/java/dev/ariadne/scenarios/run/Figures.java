@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a benchmark measured, by name, to be compared with an earlier one that a file keeps: a line each, with a tab before the figure. */
+/** Named benchmark results, for comparison with earlier results in a file. Each line has a name, a tab and a value. */
 final class Figures {
     private final Map<String, Double> all = new LinkedHashMap<>();
 
@@ -18,7 +18,7 @@ final class Figures {
         all.put(name, figure);
     }
 
-    /** Writes the file if there is none, and otherwise prints how much has changed since. */
+    /** Writes the file if it does not exist, and otherwise prints the changes relative to it. */
     void compare(Path file, PrintWriter out) throws IOException {
         if (Files.exists(file)) {
             print(read(file), file, out);

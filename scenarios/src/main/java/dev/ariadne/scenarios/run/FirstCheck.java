@@ -6,11 +6,11 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The check of a history in a JVM that has done nothing before, which is how most histories are judged. */
+/** Measures the check of a history in a fresh JVM, which is how most histories are checked. */
 final class FirstCheck {
     private FirstCheck() {}
 
-    /** How many milliseconds of processor time it takes, in a new JVM of the same kind. */
+    /** Returns the milliseconds of processor time that the check takes in a new JVM of the same kind. */
     static double millis(int transactions, boolean skew) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

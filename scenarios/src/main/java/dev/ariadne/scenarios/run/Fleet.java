@@ -19,16 +19,19 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Runs many seeds, several at a time; each run is alone in its world, so neither order nor number of threads matters. */
+/**
+ * Runs many seeds in parallel. Each run has its own world, so neither the order nor the number of threads affects the
+ * results.
+ */
 public final class Fleet {
     private Fleet() {}
 
     /**
      * Runs consecutive seeds.
      *
-     * @param goOn asked before each seed is begun
-     * @param onReport hears of every run, in the order in which they end, on the calling thread
-     * @return the reports in order of seeds, without histories: those of a large fleet would fill the memory
+     * @param goOn checked before each seed starts
+     * @param onReport called on the calling thread for every run, in order of completion
+     * @return the reports in order of seeds, without their histories, which would fill the heap in a large batch
      */
     public static List<RunReport> run(
             PlanSource scenario, long from, long count, int jobs, BooleanSupplier goOn, Consumer<RunReport> onReport) {
@@ -73,7 +76,7 @@ public final class Fleet {
         return report;
     }
 
-    /** A run that ended with an exception has a seed like any other, and is shown again by it. */
+    /** Returns a report for a run that ended with an exception, so that its seed can be replayed like any other. */
     private static RunReport broken(PlanSource scenario, long seed, Throwable cause) {
         StackTraceElement[] stack = cause.getStackTrace();
         String where = stack.length == 0 ? "" : " at " + stack[0];

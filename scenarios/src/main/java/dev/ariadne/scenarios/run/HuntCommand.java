@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says which seed of each of several ranges is the first to fail: what {@link BugsCommand} runs with each bug planted. */
+/** Prints the first failing seed of each of several ranges. {@link BugsCommand} runs it with each bug planted. */
 @Command(name = "hunt", hidden = true, description = "Finds the first failing seed of each of several ranges.")
 final class HuntCommand implements Callable<Integer> {
-    /** Before each answer. */
+    /** The prefix of each result line. */
     static final String ANSWER = "range: ";
 
     @Parameters(index = "0", description = "Which scenario.")

@@ -14,7 +14,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Runs seeds in a JVM of its own, which lives until it is closed: what is peculiar to that JVM can be looked at again. */
+/**
+ * Runs seeds in a separate JVM. That JVM stays alive until it is closed, so behaviour that is specific to it can be
+ * examined again.
+ */
 final class JvmTwin implements Twin {
     private final Process process;
     private final BufferedReader in;
@@ -23,7 +26,7 @@ final class JvmTwin implements Twin {
     /**
      * Starts a JVM.
      *
-     * @param home of the JDK
+     * @param home the JDK's home directory
      * @throws UsageException if there is no JVM
      */
     JvmTwin(Path home, List<String> scenario, List<String> options) throws IOException {

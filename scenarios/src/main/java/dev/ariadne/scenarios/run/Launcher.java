@@ -1,15 +1,18 @@
 package dev.ariadne.scenarios.run;
 
-/** What a launcher says of itself: the one of a checkout nothing, the one of an installed archive how it was called. */
+/**
+ * Information from the launcher script. An installed archive's launcher passes the name by which it was called; a
+ * checkout's launcher passes nothing.
+ */
 final class Launcher {
     private static final String PROPERTY = "ariadne.command";
 
-    /** What to type before the name of a command, as texts of the command line name it. */
+    /** The launcher's name as a variable for help texts. */
     static final String VARIABLE = "${sys:" + PROPERTY + ":-./ariadne}";
 
     private Launcher() {}
 
-    /** What to type before the name of a command. */
+    /** Returns the launcher's name, which users type before a command. */
     static String command() {
         return System.getProperty(PROPERTY, "./ariadne");
     }

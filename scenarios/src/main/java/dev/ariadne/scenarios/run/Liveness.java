@@ -20,17 +20,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run demands once its faults are over, each within a budget of virtual time.
+ * Checks liveness after a run's faults have ended. Each phase has a budget of virtual time.
  *
- * <p>First of a core: some nodes, drawn from the seed, that hold a quorum of every configuration which counts anywhere. Inside it
- * everything is well; outside everything stays as broken as it is, and hears nothing of the core, though the core may hear it. The core
- * has to agree and to answer all the same. Not to be disturbed by nodes that only speak takes both PreVote and CheckQuorum; without
- * them those outside are not heard either.
+ * <p>The first phase heals only a core: a random set of nodes that holds a quorum of every configuration that any node
+ * still uses. The other nodes keep their faults and receive nothing from the core, although the core may receive their
+ * messages. The core must still reach agreement and respond. Tolerating nodes that only send requires both PreVote and
+ * CheckQuorum; without these, messages from outside the core are dropped too.
  *
- * <p>Then of all, when everything is well everywhere; and last, that a cluster which nobody asks for anything comes to rest.
+ * <p>The second phase heals all nodes and requires the same of them. The last phase checks that an idle cluster becomes
+ * quiescent.
  */
 final class Liveness {
-    /** Runs until a condition holds, a deadline is reached or something is violated, and says whether the condition holds. */
+    /**
+     * Runs until a condition holds, a deadline is reached or a violation occurs. Returns whether the condition holds.
+     */
     @FunctionalInterface
     interface Until {
         boolean reached(BooleanSupplier condition, long deadline);
@@ -59,7 +62,7 @@ final class Liveness {
         boolean isCore = oracles.isCore(whole());
         if (!isCore && cluster.isDamaged()) {
             counts.add(Count.QUORUMS_DAMAGED, 1);
-            return; // nobody might be able to elect a leader
+            return; // electing a leader may be impossible
         }
         List<Integer> core = isCore ? drawCore() : cluster.nodes();
         if (core.size() < cluster.nodes().size()) {
@@ -70,7 +73,9 @@ final class Liveness {
         }
     }
 
-    /** The nodes whose disk lost nothing that it ever held for good; others may refuse to start on it, or are gone. */
+    /**
+     * Returns the nodes whose disks have lost no durable data. The other nodes may refuse to start, or no longer exist.
+     */
     private List<Integer> whole() {
         return cluster.nodes().stream()
                 .filter(node -> !cluster.isLost(node))
@@ -79,7 +84,7 @@ final class Liveness {
                 .toList();
     }
 
-    /** Nodes in random order, until they are enough; half of the time all of them. */
+    /** Adds nodes in random order until they form a core. Half of the time, returns all nodes. */
     private List<Integer> drawCore() {
         Draws draws = cluster.world().draws("core");
         if (draws.nextBoolean() || !workload.isOperatorIdle()) {
@@ -104,15 +109,18 @@ final class Liveness {
         }
         List<Integer> left = core.stream()
                 .filter(node -> !cluster.isLost(node))
-                .toList(); // an old disk may have been refused meanwhile
+                .toList(); // a node may have rejected an old disk in the meantime
         if (oracles.isCore(left)) {
             complain(failure + ", with " + core + " as a healthy core");
         } else {
-            counts.add(Count.CORES_OUTGROWN, 1); // by a change that was still under way
+            counts.add(Count.CORES_OUTGROWN, 1); // because of a membership change that was still in flight
         }
     }
 
-    /** Lets those outside hear nothing of the core, so that none of them can lead it; and speak to it only where guards stand. */
+    /**
+     * Blocks messages from the core to the other nodes, so that none of them can lead it. Messages to the core pass
+     * only if PreVote and CheckQuorum are enabled.
+     */
     private void cutOff(List<Integer> core) {
         boolean guarded = knobs.get(Knob.PRE_VOTE) == 1 && knobs.get(Knob.CHECK_QUORUM) == 1;
         for (int outside : cluster.nodes()) {
@@ -141,7 +149,9 @@ final class Liveness {
         }
     }
 
-    /** What these nodes still owe when their time is up; null if they owe nothing. */
+    /**
+     * Describes the requirement that these nodes have not met by their deadline, or returns null if they have met all.
+     */
     private @Nullable String demand(List<Integer> nodes) {
         long patience = patience();
         if (!until.reached(() -> isSettled(nodes), now() + patience)) {
@@ -155,7 +165,10 @@ final class Liveness {
         return null;
     }
 
-    /** Has all clients write and read, again until none had to give up. Returns whether that came before the deadline. */
+    /**
+     * Makes all clients write and read, and repeats that until no client gives up. Returns whether that happened before
+     * the deadline.
+     */
     private boolean probe(long deadline) {
         while (now() < deadline) {
             long givenUp = workload.givenUp();
@@ -170,17 +183,17 @@ final class Liveness {
         return false;
     }
 
-    /** Watches the healthy cluster, of which nothing is asked for four election timeouts, and then little. */
+    /** Observes the healthy cluster, first without requests for four election timeouts, and then with a few. */
     private void rest() {
         long timeout = knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS);
-        pass(timeout); // what was sent before still arrives
+        pass(timeout); // let messages in flight arrive
         oracles.restBegins();
         pass(4 * timeout);
         if (!probe(now() + patience())) {
             complainUnlessDamaged("a healthy cluster at rest leaves clients without answers");
         }
         pass(timeout); // for snapshots that were due with the next entry
-        until.reached(oracles::isUpToDate, now() + patience()); // a snapshot on its way to somebody may be long
+        until.reached(oracles::isUpToDate, now() + patience()); // a snapshot transfer may take long
         oracles.restEnds();
     }
 
@@ -188,13 +201,16 @@ final class Liveness {
         until.reached(() -> false, now() + nanos);
     }
 
-    /** A hundred election timeouts, and what clients may still wait for. */
+    /** Returns a hundred election timeouts, plus the time that clients may still wait. */
     private long patience() {
         return 100 * knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS)
                 + 2 * knobs.nanos(Knob.OPERATION_MILLIS);
     }
 
-    /** Whether every member of these is up and has applied all that was ever committed, and no client waits. */
+    /**
+     * Returns whether every member among these nodes is up and has applied all committed entries, and no client is
+     * waiting.
+     */
     private boolean isSettled(List<Integer> nodes) {
         KvServer first = cluster.mostAdvanced(nodes);
         if (!workload.isIdle() || first == null) {
@@ -211,15 +227,19 @@ final class Liveness {
         return oracles.committed() > 0;
     }
 
-    /** Whether the configuration is one that the leader has to leave by itself; it does so when it applies the next entry. */
+    /**
+     * Returns whether the configuration is one that the leader must leave automatically, which it does when it applies
+     * the next entry.
+     */
     private boolean isOnItsWay(List<Integer> nodes) {
         KvServer first = cluster.mostAdvanced(nodes);
         return first != null && first.node().configuration().autoLeave();
     }
 
     /**
-     * Nobody can demand anything of disks which by the ledger have lost something, to which a change that was still under way may have
-     * given votes. But if no disk has, it was the requests of operators that left no majority.
+     * Reports a violation, unless lost disk data explains the missing quorum: a membership change in flight may have
+     * made an affected node a voter. If no disk has lost data, the operators' requests are the reason that no majority
+     * is left.
      */
     private void complainUnlessDamaged(String what) {
         if (oracles.isCore(whole())) {

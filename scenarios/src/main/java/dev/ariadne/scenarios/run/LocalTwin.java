@@ -60,7 +60,7 @@ final class LocalTwin implements Twin {
         try {
             verdict = runner.run(seed, trace);
         } catch (RuntimeException | AssertionError e) {
-            verdict = e.toString(); // which must be the same again
+            verdict = e.toString(); // the exception must be reproducible too
         }
         return Fingerprint.of(seed, trace, verdict);
     }
@@ -72,6 +72,6 @@ final class LocalTwin implements Twin {
 
     @Override
     public void close() {
-        // nothing is held
+        // nothing to release
     }
 }

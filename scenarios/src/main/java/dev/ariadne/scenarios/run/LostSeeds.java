@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which seeds of a store lose something, and in how many ways. */
+/** Finds the seeds in which a store loses data, and groups the losses by kind. */
 final class LostSeeds {
     private static final Pattern NUMBER = Pattern.compile("@\\p{XDigit}+|\\d+");
 
@@ -20,14 +20,14 @@ final class LostSeeds {
     private final LongFunction<@Nullable Violation> runs;
     private final ProgressLine progress;
 
-    /** @param runs says what a seed loses; null if nothing */
+    /** @param runs returns the loss for a seed, or null */
     LostSeeds(String store, LongFunction<@Nullable Violation> runs, ProgressLine progress) {
         this.store = store;
         this.runs = runs;
         this.progress = progress;
     }
 
-    /** One way to lose something, for which its first seed speaks. */
+    /** One kind of loss, represented by its first seed. */
     private static final class Way {
         private final long seed;
         private final Violation violation;
@@ -39,7 +39,7 @@ final class LostSeeds {
         }
     }
 
-    /** Runs seeds until one loses something. Returns whether none did. */
+    /** Runs seeds until one loses data. Returns true if no seed did. */
     boolean first(long first, long last, PrintWriter out) {
         for (long seed = first; seed <= last; seed++) {
             Violation lost = runs.apply(seed);
@@ -56,7 +56,9 @@ final class LostSeeds {
         return true;
     }
 
-    /** Runs all seeds, and says each way to lose something once, the most frequent first. Returns whether there is none. */
+    /**
+     * Runs all seeds, and prints each kind of loss once, the most frequent first. Returns true if there was no loss.
+     */
     boolean all(long first, long last, PrintWriter out) {
         Map<String, Way> ways = new LinkedHashMap<>();
         int failed = 0;
@@ -84,7 +86,7 @@ final class LostSeeds {
         return false;
     }
 
-    /** What tells one way from another: what is said before the first comma, without numbers. */
+    /** Returns the key that distinguishes kinds of loss: the message up to the first comma, without numbers. */
     private static String words(Violation lost) {
         String detail = lost.detail();
         int comma = detail.indexOf(',');

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Measures how fast unmodified programs run on machines: threads that take turns, and an ensemble of ZooKeeper. */
+/** Measures how fast unmodified programs run on machines, with alternating threads and with a ZooKeeper ensemble. */
 final class MachineBench {
     private static final int TURNS = 50_000;
     private static final int CLIENTS = 3;
@@ -27,17 +27,17 @@ final class MachineBench {
     private static final OperatingSystemMXBean SYSTEM =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-    /** Medians, each for a second or an hour of processor time. */
+    /** Medians, each per second or per hour of processor time. */
     record Measured(double switches, double idleSeconds, double busySeconds, double seedsPerHour) {}
 
     private final SteadyEnsemble ensemble = new SteadyEnsemble();
 
-    /** @throws IOException if ZooKeeper is not here and cannot be fetched; says why in a line */
+    /** @throws IOException with a one-line reason, if ZooKeeper is not cached and cannot be downloaded */
     MachineBench() throws IOException {}
 
     /**
-     * @param warmUp seeds before the first that counts, while the JVM compiles
-     * @param times how many seeds of each kind count
+     * @param warmUp the number of unmeasured seeds that run while the JVM compiles
+     * @param times the number of measured seeds of each kind
      */
     Measured measure(int warmUp, int times) {
         busy(1, warmUp);
@@ -69,7 +69,7 @@ final class MachineBench {
         return costs.stream().mapToDouble(figure).sorted().toArray()[costs.size() / 2];
     }
 
-    /** How often one thread went on after another in a second of processor time. */
+    /** Returns the number of thread switches per second of processor time. */
     private static double switches(long seed) {
         double from = SYSTEM.getProcessCpuTime();
         Sim sim = Sim.play(

@@ -11,13 +11,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says which oracle a plan fails, as it is and without each of its faults: what {@link Proofs} runs with each bug planted. */
+/**
+ * Prints the oracle that a plan violates, as a whole and without each of its faults. {@link Proofs} runs it with each
+ * bug planted.
+ */
 @Command(
         name = "needs",
         hidden = true,
         description = "Prints the oracle that a plan violates, and the result without each of its faults.")
 final class NeedsCommand implements Callable<Integer> {
-    /** Before each answer: that of the whole plan, and those without its first fault, its second, and so on. */
+    /**
+     * The prefix of each result line. The first line is for the whole plan, and each further line omits one fault, in
+     * order.
+     */
     static final String ANSWER = "fails: ";
 
     @Parameters(description = "The plan.")

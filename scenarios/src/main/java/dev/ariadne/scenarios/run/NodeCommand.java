@@ -289,7 +289,7 @@ public final class NodeCommand implements Callable<Integer> {
             end.complete("the node has failed: " + reason);
         }
 
-        /** The node's log has the line. */
+        /** The node has already logged the line. */
         @Override
         public void refused(String line) {}
 

@@ -16,17 +16,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** What it costs to judge a store while its clients use it: processor time of the calling thread for each event, medians. */
+/**
+ * Measures the cost of checking a store while its clients use it, as the calling thread's median processor time per
+ * event.
+ */
 final class OnlineTable {
     private static final long SEED = 7193;
     private static final int SAMPLES = 5;
 
-    /** That of the simulator. */
+    /** The same budget as in the simulator. */
     private static final long STEP_BUDGET = 2_000_000;
 
     private static final long STEP_BUDGET_TO_REMEMBER = 1_000_000_000;
 
-    /** For what is measured: long enough to settle, short enough for a table. */
+    /** Enough operations for a stable measurement, and few enough for a whole table. */
     private static final int OPERATIONS = 20_000;
 
     private static final int OPERATIONS_TO_REMEMBER = 500_000;
@@ -40,12 +43,12 @@ final class OnlineTable {
     }
 
     /**
-     * Prints a row for each number of clients, keys and values, without and with lost answers, and how much is remembered of a long
-     * history.
+     * Prints a row for each number of clients, keys and values, with and without indeterminate operations, and the
+     * state retained for a long history.
      */
     void print(boolean quick) {
         out.printf(Locale.ROOT, "%n%-58s %10s %16s%n", "online", "events", "each");
-        OnlineChecker first = new OnlineChecker(Models.keyValue(), STEP_BUDGET); // for the JVM to compile
+        OnlineChecker first = new OnlineChecker(Models.keyValue(), STEP_BUDGET); // JIT warm-up
         run(first, events(SyntheticHistory.store(OPERATIONS, 10).withKeys(10)));
         for (int clients : new int[] {10, 30}) {
             for (int keys : new int[] {10, 1}) {
@@ -114,7 +117,7 @@ final class OnlineTable {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    /** Returns how many events it judged before the budget of some key was spent. */
+    /** Returns the number of events that were checked before some key's budget was exhausted. */
     private static int run(OnlineChecker checker, List<Operation> events) {
         int judged = 0;
         while (judged < events.size() && checker.answer() == Answer.LINEARIZABLE) {
@@ -128,7 +131,7 @@ final class OnlineTable {
         return judged;
     }
 
-    /** The operations as they begin and as they end, in order. */
+    /** Returns the invocations and completions, in order. */
     private static List<Operation> events(SyntheticHistory synthetic) {
         History history = synthetic.play(SEED);
         List<Operation> events = new ArrayList<>();

@@ -18,18 +18,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A change of the code that we know something of: a patch that makes it, and what should come of that.
+ * A known change to the code: a patch and its expected result.
  *
- * @param name of the patch, without its ending
+ * @param name the patch's file name without the extension
  * @param patch the file
- * @param kind what should come of it
- * @param summary what is changed, in a line
- * @param rows of a list of mistakes that other implementations made, such as {@code RC-01}; may be empty
- * @param expected the oracles that catch it for the right reason; of a {@link Kind#BENIGN} one, those that may complain
- * @param scenario in which they do
- * @param test a unit test that fails on it, where no saved plan does
- * @param modules whose sources it changes
- * @param hash of the change alone
+ * @param kind the expected result
+ * @param summary a one-line description of the change
+ * @param rows entries in a list of mistakes that other implementations made, such as {@code RC-01}; may be empty
+ * @param expected the oracles that detect it for the right reason; for a {@link Kind#BENIGN} change, those that may
+ *     fail
+ * @param scenario the scenario in which they detect it
+ * @param test a unit test that fails with the change, if no saved plan does
+ * @param modules the modules whose sources it changes
+ * @param hash the hash of the change, without the header
  */
 record PlantedBug(
         String name,
@@ -42,15 +43,15 @@ record PlantedBug(
         Optional<String> test,
         List<String> modules,
         String hash) {
-    /** What should come of a change. */
+    /** The expected result of a change. */
     enum Kind {
         /** An oracle finds it. */
         BUG,
-        /** Nobody finds anything: it is another way to be right. */
+        /** No oracle fails, because the changed code is also correct. */
         BENIGN,
         /** Runs of the same seed differ. */
         LEAK,
-        /** The simulator does less than it says, and a batch says so. */
+        /** The simulator does less than it claims, and a batch reports that. */
         HARNESS;
 
         String text() {
@@ -69,7 +70,7 @@ record PlantedBug(
         modules = List.copyOf(modules);
     }
 
-    /** All patches of a folder and of those in it, bugs first, by name. */
+    /** Returns all patches in a folder and its subfolders, with the bugs first, ordered by name. */
     static List<PlantedBug> all(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(ENDING))
@@ -88,10 +89,11 @@ record PlantedBug(
     }
 
     /**
-     * Reads a patch: lines {@code summary:}, {@code expect:} and, where they say more than nothing, {@code kind:}, {@code row:}, {@code
-     * scenario:} and {@code test:}, in any order, then what {@code git apply} takes. Other lines, such as {@code note:}, are for readers.
+     * Parses a patch. Its header has the lines {@code summary:} and {@code expect:}, and optionally {@code kind:},
+     * {@code row:}, {@code scenario:} and {@code test:}, in any order. The input for {@code git apply} follows. Other
+     * lines, such as {@code note:}, are ignored.
      *
-     * @throws UsageException if it lacks something, or there is no such kind or scenario
+     * @throws UsageException if a required part is missing, or the kind or scenario is unknown
      */
     static PlantedBug parse(Path file, String text) {
         String fileName = file.getFileName().toString();
@@ -118,7 +120,7 @@ record PlantedBug(
         return Files.exists(plan());
     }
 
-    /** The same, to be found in another scenario. */
+    /** Returns a copy with another scenario. */
     PlantedBug in(Scenario other) {
         return new PlantedBug(name, patch, kind, summary, rows, expected, other, test, modules, hash);
     }

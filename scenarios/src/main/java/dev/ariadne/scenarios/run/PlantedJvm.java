@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * This program once more, in a JVM of its own, with changed classes in front of its own ones.
+ * Runs this program in a separate JVM, with patched classes at the front of its class path.
  *
- * @param label stands before what it says of its progress
- * @param classes folders of the changed classes
+ * @param label the prefix of its progress lines
+ * @param classes the folders of the patched classes
  */
 record PlantedJvm(String label, List<Path> classes) {
     PlantedJvm {
@@ -19,10 +19,10 @@ record PlantedJvm(String label, List<Path> classes) {
     }
 
     /**
-     * Runs one command to its end; if this JVM is ended before, so is that one.
+     * Runs one command to completion. If this JVM ends first, the other one is ended too.
      *
-     * @param onLine hears every line that it says
-     * @return its exit code
+     * @param onLine receives every line of output
+     * @return the exit code
      */
     int run(List<String> arguments, Consumer<String> onLine) throws IOException {
         List<String> command = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flag that says how long a busy node's threads poll before they sleep. */
+/** The option that sets how long a busy node's threads poll before they sleep. */
 final class PollOption {
     private static final int USUAL_MICROS = 500;
     private static final int MICROS_MAX = 10_000;
@@ -29,9 +29,10 @@ final class PollOption {
     }
 
     /**
-     * Polling would use a quota up, and all threads would then be stopped for the rest of its period.
+     * Returns the default. Polling would exhaust a CPU quota, which would suspend all threads for the rest of the
+     * quota's period.
      *
-     * @param statistics of Linux, with a line for each processor of the machine
+     * @param statistics Linux's statistics, with a line for each processor of the computer
      */
     static int usualMicros(int available, List<String> statistics) {
         long all =

@@ -3,12 +3,12 @@ package dev.ariadne.scenarios.run;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** How far long work has come: a line that rewrites itself on a terminal, one now and then elsewhere. */
+/** Shows the progress of long work: as one updating line on a terminal, and as an occasional line elsewhere. */
 final class ProgressLine {
-    /** Set by the launcher, since a JVM cannot tell before version 22. */
+    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
-    /** Set by whoever starts this JVM for a part of longer work. */
+    /** Set by a parent process that starts this JVM for part of a longer job. */
     private static final String LABEL = System.getProperty("ariadne.label", "");
 
     private static final long TERMINAL_NANOS = 200_000_000L;
@@ -50,7 +50,7 @@ final class ProgressLine {
         out.flush();
     }
 
-    /** Makes room for a line of output. */
+    /** Erases the progress line before other output. */
     void clear() {
         if (TERMINAL) {
             out.print("\r\u001b[K");

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Runs of the same seeds side by side. */
+/** Checks determinism by comparing runs of the same seeds. */
 final class Proof {
     private static final int SEEDS_EXPLAINED = 5;
 
@@ -30,7 +30,7 @@ final class Proof {
         this.out = out;
     }
 
-    /** Runs the seeds for the first time; says in words what was run. */
+    /** Runs the seeds for the first time, and returns a description of those runs. */
     String begin() throws IOException {
         first = run(here, seeds, threads);
         long records = first.stream().mapToLong(Fingerprint::records).sum();
@@ -76,13 +76,13 @@ final class Proof {
         return all;
     }
 
-    /** Whether nothing differed. */
+    /** Returns true if no run differed. */
     boolean end() {
         say("%s", differences == 0 ? "nothing differs" : "NOT deterministic");
         return differences == 0;
     }
 
-    /** Whether a difference came again, and was shown. */
+    /** Returns whether the difference was reproduced and printed. */
     private boolean explain(long seed, long guess, Twin there) throws IOException {
         List<String> found = Parting.find(
                 seed, guess, stretch -> here.excerpt(seed, stretch), stretch -> there.excerpt(seed, stretch));

@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Saved plans, each of which shows that a planted bug is one: it fails with the bug and passes without. */
+/** Manages the saved plans that demonstrate planted bugs. Each plan fails with its bug and passes without it. */
 final class Proofs {
-    /** Nobody reads longer ones. */
+    /** Longer plans are too hard to read. */
     private static final int LINES_MAX = 60;
 
     private Proofs() {}
 
-    /** What is wrong with the plan of a bug; null if nothing is. */
+    /** Describes the problem with a bug's plan, or returns null if the plan is valid. */
     static @Nullable String objection(PlantedBug bug, Path plan, PlantedJvm planted) throws IOException {
         Violation without = Run.of(ReplayCommand.read(plan), new Trace()).violation();
         if (without != null) {
@@ -41,7 +41,10 @@ final class Proofs {
         return null;
     }
 
-    /** The oracles that a plan fails with a bug planted: as it is, and without each of its faults; empty for none. */
+    /**
+     * Returns the oracle that fails with the bug planted, for the whole plan and without each of its faults. An empty
+     * string means that the run passed.
+     */
     private static List<String> failed(Path plan, PlantedJvm planted) throws IOException {
         List<String> oracles = new ArrayList<>();
         int exit = planted.run(List.of("needs", plan.toString()), line -> {
@@ -61,9 +64,9 @@ final class Proofs {
     }
 
     /**
-     * Cuts down the plan of a seed that found a bug, and saves it next to the patch if that proves something.
+     * Shrinks the plan of a seed that found a bug, and saves it next to the patch if it demonstrates the bug.
      *
-     * @return what became of it, in a few words
+     * @return a short description of the outcome
      */
     static String save(PlantedBug bug, long seed, PlantedJvm planted) throws IOException {
         Path cut = planted.classes().get(0).resolveSibling(seed + ".plan");
@@ -93,7 +96,7 @@ final class Proofs {
         return Files.readAllLines(file).size();
     }
 
-    /** Leaves out each fault without which the bug breaks another promise that it is expected to break. */
+    /** Removes each fault without which the bug still violates another of its expected oracles. */
     private static void leaveOutFaults(PlantedBug bug, Path file, PlantedJvm planted) throws IOException {
         List<String> failed = failed(file, planted);
         for (int fault = 1; fault < failed.size(); fault++) {

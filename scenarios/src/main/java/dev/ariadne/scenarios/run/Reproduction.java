@@ -12,18 +12,18 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** The line that shows a failure again. */
+/** Formats the command that reproduces a failure. */
 public final class Reproduction {
     private Reproduction() {}
 
-    /** A command, and the commit it holds for. */
+    /** Returns the command, and the commit for which it is valid. */
     public static String line(Plan plan) {
         String version = plan.knobs().get("version");
         return line(plan.scenario() + (version == null ? "" : " --version " + version) + known(plan) + " --seed "
                 + plan.seed());
     }
 
-    /** What a run of ZooKeeper goes past, as typed in a shell. */
+    /** Returns the shell arguments for the violations that a ZooKeeper run ignores. */
     private static String known(Plan plan) {
         return ZooKeeper.known(plan).stream()
                 .map(text -> " --known '" + text.replace("'", "'\\''") + "'")
@@ -35,12 +35,12 @@ public final class Reproduction {
                 + (Launcher.isInstalled() ? Main.OWN_VERSION : "on commit " + commit());
     }
 
-    /** The failure of a seed in two lines. */
+    /** Describes the failure of a seed in two lines. */
     public static String of(RunReport report) {
         return of(report, line(report.plan()));
     }
 
-    /** The failure of a plan that lies in a file, in two lines. */
+    /** Describes the failure of a plan file in two lines. */
     static String of(RunReport report, Path plan) {
         return of(report, line("--plan " + plan));
     }
@@ -49,7 +49,7 @@ public final class Reproduction {
         return "FAILED " + report.violation() + System.lineSeparator() + "again: " + line;
     }
 
-    /** What a seed drew: the settings that are not the usual ones, and how many faults of each kind. */
+    /** Describes a seed's random choices: its non-default settings, and the number of faults of each kind. */
     static String draw(Plan plan, SortedMap<String, Effect> effects) {
         SortedMap<String, String> usual = Knobs.USUAL.toText();
         String knobs = plan.knobs().entrySet().stream()
@@ -63,7 +63,10 @@ public final class Reproduction {
                 + (faults.isEmpty() ? "none" : faults);
     }
 
-    /** The commit of the working directory, marked where it has been changed since; of what is installed the version. */
+    /**
+     * Returns the working directory's commit, with a mark if it has uncommitted changes, or the version of an installed
+     * archive.
+     */
     static String commit() {
         if (Launcher.isInstalled()) {
             return Main.OWN_VERSION.replace(' ', '-');

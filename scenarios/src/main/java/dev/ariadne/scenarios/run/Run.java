@@ -35,19 +35,23 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a plan for our own store: first safety, with faults; then {@link Liveness}, while and after they end; last, the recorded history is
- * checked. What the clients see is judged all the time as well, so that a run ends with the event after which it has no order.
+ * One run of a plan for our own store. It checks safety under faults, then {@link Liveness} while and after the faults
+ * end, and finally the recorded history. The history is also checked continuously, so a run ends at the event that
+ * makes it non-linearizable.
  */
 public final class Run {
-    /** Events after which a run is taken for one that never ends. */
+    /** A run with more events than this is treated as non-terminating. */
     private static final long STEPS_MAX = 20_000_000;
 
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
-    /** Answers that never came make this one steep: each may have changed what any later page shows. */
+    /**
+     * Indeterminate operations make this search expensive, because each may have changed the contents of any later
+     * page.
+     */
     private static final long TOGETHER_STEPS_MAX = 50_000;
 
-    /** How often a run is asked what a new cluster would begin with. */
+    /** The number of times in a run that the initial state of a successor cluster is checked. */
     private static final int SUCCESSORS = 4;
 
     private final Plan plan;
@@ -62,7 +66,7 @@ public final class Run {
     private final Buggify buggify;
     private final Nemesis nemesis;
 
-    /** A run that gets here is given up. */
+    /** The time at which the run is abandoned. */
     private final long giveUpAt;
 
     private Run(Plan plan, World world, long giveUpAt) {
@@ -95,7 +99,7 @@ public final class Run {
         return workload;
     }
 
-    /** Of the present cluster. */
+    /** Returns the oracles of the current cluster. */
     private Oracles oracles() {
         return succession.oracles();
     }
@@ -103,8 +107,8 @@ public final class Run {
     /**
      * Runs a plan of any system.
      *
-     * @param trace keeps the hash, and the story if it has a sink
-     * @throws IllegalArgumentException if the plan makes no sense for its system; says why
+     * @param trace keeps the hash, and also produces text if it has a sink
+     * @throws IllegalArgumentException with the reason, if the plan is invalid for its system
      */
     public static RunReport of(Plan plan, Trace trace) {
         return plan.scenario().equals(ZooKeeper.NAME)
@@ -113,9 +117,9 @@ public final class Run {
     }
 
     /**
-     * What a plan violates until a time of the world; null if nothing, or if it makes no sense.
+     * Returns the violation that a plan causes up to a simulated time, or null if the plan passes or is invalid.
      *
-     * @param isOver asked all the time in runs that take seconds; ends one that is no longer wanted
+     * @param isOver polled during runs that take seconds; abandons the run when it returns true
      */
     static @Nullable Violation violation(Plan plan, long until, BooleanSupplier isOver) {
         try {
@@ -130,7 +134,7 @@ public final class Run {
         }
     }
 
-    /** Leaves a run that was to find something sooner. */
+    /** Aborts a run that did not fail soon enough. */
     private static final class GivenUp extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -159,7 +163,7 @@ public final class Run {
                 run.workload.historyOfAllKeys());
     }
 
-    /** What the run came into, and which rare things its code did. */
+    /** Returns the situations that the run reached, and the rare code paths that it took. */
     private SortedMap<String, Long> situations() {
         SortedMap<String, Long> all = oracles().situations();
         if (knobs.get(Knob.BUGGIFY) == 1) {
@@ -192,7 +196,7 @@ public final class Run {
         }
     }
 
-    /** Somebody takes a backup, or a majority is gone for good, at any moment. */
+    /** Schedules random moments at which a backup is taken or a majority is permanently lost. */
     private void scheduleSuccessors() {
         Draws draws = Draws.of(plan.seed(), "successors");
         for (int i = 0; i < SUCCESSORS; i++) {
@@ -202,7 +206,10 @@ public final class Run {
         }
     }
 
-    /** Runs until the condition holds, time is up, or something is violated. Returns whether the condition holds. */
+    /**
+     * Runs until the condition holds, the deadline is reached or a violation occurs. Returns whether the condition
+     * holds.
+     */
     private boolean until(BooleanSupplier condition, long deadline) {
         World.Stop stop = world.runUntil(
                 () -> isViolated() || condition.getAsBoolean(),
@@ -217,7 +224,7 @@ public final class Run {
         return oracles().violation() == null && condition.getAsBoolean();
     }
 
-    /** Whether anything is violated, what the clients have seen up to now included. */
+    /** Returns whether there is a violation, including one in the clients' history so far. */
     private boolean isViolated() {
         if (oracles().violation() == null && checker.answer() == Answer.NOT_LINEARIZABLE) {
             checkHistory();
@@ -251,7 +258,7 @@ public final class Run {
         }
     }
 
-    /** Whether those who are left without a node are a majority wherever one counts. */
+    /** Returns whether every relevant voter group keeps a majority without the given node. */
     private boolean canSpare(int node) {
         return oracles()
                 .isCore(cluster.nodes().stream()
@@ -264,7 +271,7 @@ public final class Run {
         return plan.faults().stream().anyMatch(timed -> timed.at() <= world.now() && stops(timed.fault()) == node);
     }
 
-    /** The node that this fault gives a reason to stop; zero for none. */
+    /** Returns the node that this fault may cause to stop, or zero. */
     private static int stops(Fault fault) {
         if (fault instanceof Fault.FailDisk f) {
             return f.node();
@@ -284,7 +291,7 @@ public final class Run {
         return 0;
     }
 
-    /** Damage may take no majority, and goes together with no machine that an operator replaced. */
+    /** Corruption must not affect a majority, and must not be combined with an operator's replacement of a machine. */
     private List<List<Integer>> voterGroups() {
         return counts.get(Count.MACHINES_REPLACED) == 0
                 ? oracles().voterGroups()

@@ -18,7 +18,7 @@ import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The page of a run of one of our scenarios, with the history of its clients if that has no order. */
+/** The HTML page for a run of one of our scenarios. It includes the clients' history if that is not linearizable. */
 final class RunPage {
     private static final long STEPS_MAX = 2_000_000;
 
@@ -49,7 +49,7 @@ final class RunPage {
         }
     }
 
-    /** Draws the run beside it that lacks one fault, counted from 1. */
+    /** Also renders the run without the given fault, counted from 1, for comparison. */
     void besideWithout(int fault) {
         List<TimedFault> fewer = new ArrayList<>(report.plan().faults());
         FuzzCommand.require(

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a plan.
+ * The result of running a plan.
  *
- * @param hash of the whole trace, as sixteen hexadecimal digits
- * @param violation the first thing that went wrong; null if nothing did
- * @param situations how often the run came into each situation, zero included
- * @param effects what became of the faults, by kind
+ * @param hash the hash of the whole trace, as sixteen hexadecimal digits
+ * @param violation the first violation, or null
+ * @param situations how often the run reached each situation, including zero counts
+ * @param effects the effects of the faults, by kind
  */
 public record RunReport(
         Plan plan,
@@ -26,7 +26,10 @@ public record RunReport(
         SortedMap<String, Long> situations,
         SortedMap<String, Effect> effects,
         History history) {
-    /** The report alone, small enough to keep thousands of; the seed, and the version of another system, bring the rest back. */
+    /**
+     * Returns a copy that is small enough to keep thousands of. The seed, and the version for another system, reproduce
+     * the rest.
+     */
     RunReport withoutHistory() {
         SortedMap<String, String> version = new TreeMap<>(plan.knobs());
         version.keySet().retainAll(List.of("version"));

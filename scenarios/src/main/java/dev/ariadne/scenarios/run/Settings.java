@@ -17,38 +17,38 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Where the options of a command get their values: from the command line, else from the environment, else from a file. A setting has the
- * name of its option: {@code --port} is {@code port = 9121} in the file and {@code ARIADNE_PORT=9121} in the environment; a flag is true or
- * false. What is wrong is said in one line that names the place.
+ * Resolves a command's options from the command line, then the environment, then a file. A setting has the name of its
+ * option: {@code --port} is {@code port = 9121} in the file and {@code ARIADNE_PORT=9121} in the environment. A flag is
+ * true or false. Each error is one line that names the source of the value.
  */
 final class Settings {
     private static final String PREFIX = "ARIADNE_";
 
-    /** Options that are no settings. */
+    /** Options that cannot be used as settings. */
     private static final List<String> ELSEWHERE = List.of("help", "version", "config", "print-config");
 
     /**
-     * A value and where it was found.
+     * A value and its source.
      *
-     * @param origin as messages name it
+     * @param origin the source's name in messages
      */
     private record Found(String value, String origin) {}
 
     private final Supplier<Object> command;
     private final Map<String, String> environment;
 
-    /** @param command makes another one of the command, to try values with */
+    /** @param command creates another instance of the command, on which values are validated */
     Settings(Supplier<Object> command, Map<String, String> environment) {
         this.command = command;
         this.environment = new TreeMap<>(environment);
     }
 
     /**
-     * Sets the options that the command line does not.
+     * Sets the options that are absent from the command line.
      *
-     * @param spec of a command that has been parsed
-     * @param file null if there is none
-     * @throws UsageException if the file cannot be read, or a setting there or in the environment makes no sense
+     * @param spec the parsed command
+     * @param file null if there is no settings file
+     * @throws UsageException if the file cannot be read, or a setting in the file or the environment is invalid
      */
     void apply(CommandSpec spec, @Nullable Path file) {
         Map<String, Found> inFile = file == null ? Map.of() : read(file, spec);
@@ -71,7 +71,7 @@ final class Settings {
         return environment.getOrDefault(variable, "").matches("(tcp|udp|sctp)://.*");
     }
 
-    /** All settings as a file would have them. */
+    /** Returns all settings in the file's syntax. */
     static List<String> print(CommandSpec spec) {
         List<String> lines = new ArrayList<>();
         for (OptionSpec option : settings(spec)) {

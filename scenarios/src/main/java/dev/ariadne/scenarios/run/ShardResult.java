@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one shard of a batch came to, as a file from which {@code merge} makes the report of the whole batch: a line for each value, with
- * tabs between its words.
+ * The result of one shard of a batch. It is saved as a file, from which {@code merge} builds the report for the whole
+ * batch. The file has one line for each value, with tab-separated fields.
  *
- * @param batch which seeds of what are shared out, the same for all shards: commit, scenario, first seed, number of seeds, number of shards
- * @param runs how many of its seeds the shard has run; fewer than its share if it was told to stop
- * @param hash of the hashes of all its runs
- * @param failures in order of seeds, as they are printed
+ * @param batch identifies the batch, and is the same for all shards: commit, scenario, first seed, number of seeds,
+ *     number of shards
+ * @param runs the number of seeds that the shard has run; fewer than its share if it was stopped
+ * @param hash a hash of the hashes of all its runs
+ * @param failures the printed failures, in order of seeds
  * @param totals the lines of its {@link BatchReport}
  */
 record ShardResult(
@@ -62,12 +63,12 @@ record ShardResult(
         return Long.parseLong(batch.get(3));
     }
 
-    /** How many of its seeds were not run. */
+    /** Returns the number of the shard's seeds that were not run. */
     long missing() {
         return shard.share(seeds()) - runs;
     }
 
-    /** Writes the file whole or not at all, so that a shard that was killed is missing and not half there. */
+    /** Writes the file atomically, so that a killed shard is missing rather than incomplete. */
     Path write(Path folder) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(HEAD);
@@ -88,7 +89,7 @@ record ShardResult(
                 half, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** @throws UsageException if the file is not one of these */
+    /** @throws UsageException if the file is not a shard result */
     static ShardResult read(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
         if (lines.isEmpty() || !lines.get(0).equals(HEAD)) {

@@ -4,7 +4,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Says how far the plan of a failure is cut down, and how long that may yet take; for several threads. */
+/** Shows the progress of shrinking and the time that it may still take. Thread-safe. */
 final class ShrinkProgress {
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
     private static final long SHOW_NANOS = TERMINAL ? 200_000_000L : 30_000_000_000L;
@@ -23,13 +23,13 @@ final class ShrinkProgress {
         show();
     }
 
-    /** Takes note of the smallest plan that fails. */
+    /** Records the smallest failing plan so far. */
     synchronized void left(Plan smaller) {
         plan = smaller;
         show();
     }
 
-    /** Says it again if that was some time ago. */
+    /** Prints the progress again if enough time has passed. */
     synchronized void show() {
         long now = System.nanoTime();
         if (isOver || now - shown < SHOW_NANOS) {
@@ -48,7 +48,7 @@ final class ShrinkProgress {
         out.flush();
     }
 
-    /** Says no more, even if runs that nobody needs go on for a while. */
+    /** Stops printing, even if obsolete trial runs continue for a while. */
     synchronized void clear() {
         isOver = true;
         if (TERMINAL) {

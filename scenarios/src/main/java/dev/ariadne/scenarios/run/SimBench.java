@@ -21,19 +21,22 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
-/** Runs the {@link StandardSwarm} on the calling thread and measures what that costs: plan, run, all oracles and the check of the history. */
+/**
+ * Runs the {@link StandardSwarm} on the calling thread and measures its cost, including the plan, the run, all oracles
+ * and the history check.
+ */
 final class SimBench {
-    /** A cluster and how long it runs. */
+    /** The size of a cluster and the duration of its run. */
     record Size(int nodes, int seconds) {
         static final Size STANDARD = new Size(StandardSwarm.NODES, StandardSwarm.SECONDS);
     }
 
     /**
-     * What some seeds of a size cost.
+     * The cost of several seeds of one size.
      *
-     * @param cpuSeconds of the whole process, collections and compilation included
-     * @param allocated bytes
-     * @param heapPeak the most that a collection left, in bytes; zero if there was none
+     * @param cpuSeconds the processor time of the whole process, including garbage collection and compilation
+     * @param allocated the number of bytes allocated
+     * @param heapPeak the largest heap after a garbage collection, in bytes; zero if there was no collection
      */
     record Measured(Size size, long seeds, Counts counts, double cpuSeconds, long allocated, long heapPeak) {
         double deliveriesPerSecond() {
@@ -61,10 +64,10 @@ final class SimBench {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final Consumer<RunReport> onViolation;
 
-    /** The most that a collection has left since the measurement began, in bytes. */
+    /** The largest heap after a garbage collection since the measurement began, in bytes. */
     private final AtomicLong heapPeak = new AtomicLong();
 
-    /** @param onViolation hears of runs that found something, whose figures are not those of a whole run */
+    /** @param onViolation receives the failed runs, whose figures do not represent a complete run */
     SimBench(Consumer<RunReport> onViolation) {
         this.onViolation = onViolation;
         List<String> heap = ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters of a run, one after the other, and the oracles of the present one. Its clients know of no second cluster: what they see of all
- * of them is one history. A new cluster that begins with the best disk takes nothing back; what a backup takes back is written into the
- * history, as if somebody had put it there.
+ * The successive clusters of a run, and the oracles of the current one. Clients are unaware of the succession, so all
+ * clusters share one history. A new cluster that starts from the best disk rolls nothing back. A rollback to a backup
+ * is recorded in the history as if a client had written the restored values.
  */
 final class Succession implements Successors {
     private final KvCluster cluster;
@@ -26,22 +26,25 @@ final class Succession implements Successors {
     private Oracles oracles;
     private @Nullable KvState backup;
 
-    /** When something was taken back. */
+    /** The time of the rollback, if there was one. */
     private long takenBackAt = -1;
 
-    /** @param workload whose clients go on */
+    /** @param workload supplies the workload, whose clients continue across clusters */
     Succession(KvCluster cluster, Oracles first, Supplier<Workload> workload) {
         this.cluster = cluster;
         this.workload = workload;
         oracles = first;
     }
 
-    /** Those of the present cluster. */
+    /** Returns the oracles of the current cluster. */
     Oracles oracles() {
         return oracles;
     }
 
-    /** Compares what clients saw with what was committed. What was taken back is left out, and was compared before. */
+    /**
+     * Compares the clients' results with the committed entries. Entries that were rolled back are skipped, since they
+     * were compared earlier.
+     */
     void checkAcknowledged() {
         oracles.ended(new History(workload.get().history().operations().stream()
                 .filter(operation -> endedAfter(operation.completed(), takenBackAt))

@@ -9,19 +9,19 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history of clients that read and write registers which really are atomic: half of the operations are reads, every one takes
- * effect at some event of its own between its invocation and its completion. Or of clients of a store, which delete and compare and
- * set as well. The same arguments give the same history.
+ * Generates a history of atomic registers. Half of the operations are reads, and each operation takes effect at an
+ * event of its own between its invocation and its completion. For a store, the history also has deletes and
+ * compare-and-sets. The same arguments give the same history.
  *
- * @param operations how many
- * @param clients how many at a time; one that crashes is replaced by another
- * @param keys how many registers; 1 for one without a name
- * @param values how many different values are written; 0 if each is written once
- * @param crashedWrites how many writes nobody hears of again, spread evenly; half of them take effect
- * @param staleAfter after how many operations one read answers with a value that was overwritten before the read began, which
- *     no order explains if each value is written once; {@code NEVER} for none
- * @param store whether they do what the simulator's clients do, in the same shares, and say so when an answer is lost; without a
- *     stale read
+ * @param operations the number of operations
+ * @param clients the number of concurrent clients; a crashed client is replaced
+ * @param keys the number of registers; 1 for a single unnamed register
+ * @param values the number of distinct written values; 0 if each value is written once
+ * @param crashedWrites the number of evenly spread writes that never complete; half of them take effect
+ * @param staleAfter the number of operations after which one read returns a value that was overwritten before the read
+ *     began, which is not linearizable if each value is written once; {@code NEVER} for no stale read
+ * @param store whether the clients use the operation mix of the simulator's clients and report indeterminate
+ *     operations; such a history has no stale read
  */
 record SyntheticHistory(
         int operations, int clients, int keys, int values, int crashedWrites, int staleAfter, boolean store) {
@@ -32,7 +32,7 @@ record SyntheticHistory(
         return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER, false);
     }
 
-    /** The same of a store. */
+    /** Like {@link #register}, for a store. */
     static SyntheticHistory store(int operations, int clients) {
         return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER, true);
     }
@@ -66,13 +66,13 @@ record SyntheticHistory(
         /** By key: the value. */
         private final @Nullable Object[] value = new Object[keys];
 
-        /** By key: what the write that completed last has written. */
+        /** By key: the value of the write that completed last. */
         private final @Nullable Object[] written = new Object[keys];
 
-        /** By key: what was written before a write that has completed began. */
+        /** By key: a value that was written before a completed write began. */
         private final @Nullable Object[] replaced = new Object[keys];
 
-        /** By key and client: what the client last learned is there. */
+        /** By key and client: the value that the client last observed. */
         private final @Nullable Object[] seen = new Object[keys * clients];
 
         private int asked;
@@ -120,7 +120,7 @@ record SyntheticHistory(
             Object fresh = reads || deletes ? null : fresh();
             Object expected = seen[key * clients + client];
             Object input = function.equals("cas") ? Arrays.asList(expected, fresh) : fresh;
-            // a client that crashed is another one from then on
+            // a crashed client continues under a new process number
             long process = client + (long) clients * crashed;
             int id = recorder.invoke(process, named() ? "k" + key : null, named() ? function : plain(reads), input, 0);
             boolean crashes =
@@ -130,7 +130,7 @@ record SyntheticHistory(
             return new Call(id, function, client, key, expected, fresh, reads ? replaced[key] : written[key], crashes);
         }
 
-        /** In the shares of the simulator's workload. */
+        /** Chooses a function in the proportions of the simulator's workload. */
         private static String function(int percent) {
             return percent < 40 ? "put" : percent < 75 ? "get" : percent < 95 ? "cas" : "delete";
         }
@@ -185,20 +185,20 @@ record SyntheticHistory(
         final int client;
         final int key;
 
-        /** What a compare-and-set expects to find. */
+        /** The expected value of a compare-and-set. */
         final @Nullable Object expected;
 
-        /** What is to be written; null if this reads or deletes. */
+        /** The value to write; null for a read or a delete. */
         final @Nullable Object written;
 
-        /** A value written before this began; if this reads, one that another, written before this began, has replaced. */
+        /** A value that was written before this operation began. For a read, it had also been overwritten by then. */
         final @Nullable Object earlier;
 
         final boolean crashes;
 
         boolean applied;
 
-        /** The value there is, as far as its client knows, once this took effect. */
+        /** The value that the client knows after this operation has taken effect. */
         @Nullable
         Object learned;
 

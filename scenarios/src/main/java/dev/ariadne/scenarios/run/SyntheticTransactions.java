@@ -10,12 +10,13 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions of twenty clients on lists that really are strictly serializable: each takes effect at one instant between its
- * beginning and its end. One to four steps each, eight keys at a time with 32 appends, 1 % without an answer, 3 % aborted. The same
- * arguments give the same history.
+ * Generates a strictly serializable history of twenty clients on lists. Each transaction has one to four steps, and
+ * takes effect at one instant between its invocation and its completion. Eight keys are active at a time, each for 32
+ * appends. 1 % of the transactions are indeterminate and 3 % abort. The same arguments give the same history.
  *
- * @param size how many transactions
- * @param skew whether two of them, in the middle, read each other's key before either appends to its own
+ * @param size the number of transactions
+ * @param skew whether to add write skew in the middle: two transactions read each other's key before either appends to
+ *     its own
  */
 record SyntheticTransactions(int size, boolean skew) {
     private static final int CLIENTS = 20;
@@ -26,7 +27,7 @@ record SyntheticTransactions(int size, boolean skew) {
     /** A read, or the append of an element. */
     private record Step(int key, int element) {}
 
-    /** A client's transaction: what it does, and once it has taken effect, how it ends and what it reads. */
+    /** A client's transaction: its steps and, once it has taken effect, its outcome and the results of its reads. */
     private static final class Open {
         final int number;
         final List<Step> steps;

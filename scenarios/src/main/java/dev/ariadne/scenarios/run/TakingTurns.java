@@ -2,14 +2,14 @@ package dev.ariadne.scenarios.run;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** A program of two threads that do nothing but let each other go on. */
+/** A program whose two threads only hand control to each other. */
 final class TakingTurns {
-    /** Whose turn it is. */
+    /** The thread that may run. */
     private static volatile int turn;
 
     private TakingTurns() {}
 
-    /** @param arguments how often each thread has its turn */
+    /** @param arguments the number of turns of each thread */
     public static void main(String[] arguments) {
         int turns = Integer.parseInt(arguments[0]);
         Thread[] threads = new Thread[2];

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes:%n",
         footer = "  0 passed, 1 a check failed, 2 usage error or the cluster cannot run on this computer.")
 final class TortureCommand implements Callable<Integer> {
-    /** Set by the launcher, since a JVM cannot tell before version 22. */
+    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
     private static final long PROGRESS_NANOS = 200_000_000;
@@ -78,7 +78,7 @@ final class TortureCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // by picocli, before the call
     private CommandSpec spec;
 
-    /** When there was a progress line last. */
+    /** The time of the last progress line. */
     private long shown = System.nanoTime();
 
     @Override

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What it costs to judge the isolation of transactions on lists, from the history in memory to the verdict, and beside it what Elle
- * takes: processor time, of the calling thread here, of the whole process there.
+ * Measures the cost of checking the isolation of an in-memory list-append history, and compares it with Elle. Our
+ * figure is the calling thread's processor time, and Elle's is that of its whole process.
  */
 final class TransactionTable {
     private static final long SEED = 7193;
@@ -39,7 +39,7 @@ final class TransactionTable {
     void print(int longest) throws IOException {
         TransactionHistory shortest = history(new SyntheticTransactions(SIZES.get(0).transactions, true));
         for (double spent = 0; spent < WARM_UP_NANOS; spent += check(shortest, true)) {
-            // for the JVM to compile
+            // JIT warm-up
         }
         out.printf(
                 Locale.ROOT,
@@ -55,7 +55,7 @@ final class TransactionTable {
         }
     }
 
-    /** Sizes take turns, so that what else the machine does slows all of them down. */
+    /** Interleaves the sizes, so that other load on the computer slows all of them equally. */
     private void print(List<Size> sizes, boolean skew) throws IOException {
         List<TransactionHistory> histories = sizes.stream()
                 .map(size -> history(new SyntheticTransactions(size.transactions, skew)))

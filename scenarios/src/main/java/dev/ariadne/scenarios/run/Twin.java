@@ -7,26 +7,26 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Somewhere to run seeds again. */
+/** An environment in which seeds are run again for comparison. */
 interface Twin extends AutoCloseable {
     /**
      * Runs seeds.
      *
-     * @param threads how many at a time
-     * @param onEach hears of every run when it has ended, on the calling thread
+     * @param threads the number of concurrent runs
+     * @param onEach called on the calling thread after each run
      * @return the fingerprints, in order of seeds
      */
     List<Fingerprint> run(Seeds seeds, int threads, Consumer<Fingerprint> onEach) throws IOException;
 
-    /** Runs a seed and keeps a stretch of its records. */
+    /** Runs a seed and keeps a range of its records. */
     Excerpt excerpt(long seed, Stretch stretch) throws IOException;
 
     @Override
     void close();
 
-    /** Consecutive seeds, in this order or the other way round. */
+    /** Consecutive seeds, in ascending or descending order. */
     record Seeds(long from, long count, boolean reversed) {
-        /** The {@code i}-th that is run, from zero. */
+        /** Returns the {@code i}-th seed to run, counted from zero. */
         long get(long i) {
             return reversed ? from + count - 1 - i : from + i;
         }

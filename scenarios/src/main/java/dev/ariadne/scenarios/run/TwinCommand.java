@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The other end of a {@link JvmTwin}: reads what to run, a line each, until there is no more. */
+/** The child process of a {@link JvmTwin}. It reads one request per line until its input ends. */
 @Command(name = "twin", hidden = true)
 final class TwinCommand implements Callable<Integer> {
     @Mixin
@@ -50,8 +50,8 @@ final class TwinCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** A parent that is killed cannot end this JVM, which would go on with what it was asked. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to be told
+    /** Exits when the parent does. A killed parent cannot end this JVM, which would otherwise continue its work. */
+    @SuppressWarnings("FutureReturnValueIgnored") // no caller needs the result
     private static void endWith(ProcessHandle parent) {
         parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
     }

@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.run;
 
-/** What somebody asked for makes no sense; the message is one line that names it and says what was expected. */
+/** Reports invalid user input. The message is one line that names the input and the expected form. */
 final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

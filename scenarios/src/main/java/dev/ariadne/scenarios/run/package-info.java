@@ -1,4 +1,4 @@
-/** From a seed to a report, and the command line. */
+/** The command line, and the code that runs a seed and produces its report. */
 @NullMarked
 package dev.ariadne.scenarios.run;
 

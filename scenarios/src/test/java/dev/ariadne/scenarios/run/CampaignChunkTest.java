@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CampaignChunkTest {
     @Test
-    void what_a_row_of_seeds_came_to_survives_being_written() {
+    void chunk_survives_a_round_trip() {
         CampaignChunk chunk = new CampaignChunk(
                 Scenario.DISK_AND_CRASH,
                 101,
@@ -25,7 +25,7 @@ class CampaignChunkTest {
     }
 
     @Test
-    void what_seeds_met_and_felt_is_told_apart_from_what_they_did_not() {
+    void chunk_lists_only_reached_situations_and_effective_faults() {
         List<RunReport> reports = Fleet.run(Scenario.PARTITIONS, 1, 2, 1, () -> true, report -> {});
         CampaignChunk chunk = CampaignChunk.of(Scenario.PARTITIONS, 1, reports);
         assertThat(chunk.count()).isEqualTo(2);
@@ -37,7 +37,7 @@ class CampaignChunkTest {
     }
 
     @Test
-    void a_line_that_is_none_is_refused() {
+    void malformed_line_is_rejected() {
         assertThatThrownBy(() -> CampaignChunk.parse("swarm\t1")).hasMessage("a line must have 8 fields, not 2");
         assertThatThrownBy(() -> CampaignChunk.parse("swamp\t1\t2\t3\t4\t\t\t"))
                 .hasMessageStartingWith("unknown scenario 'swamp'");

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the simulation must be able to do to a cluster: were it kinder than it says, no seed would fail, and none would say anything. */
+/**
+ * Checks that faults really affect a cluster. If the simulation were gentler than it claims, passing seeds would prove
+ * nothing.
+ */
 class CapabilityTest {
     private static final long MILLI = 1_000_000;
 
@@ -26,7 +29,7 @@ class CapabilityTest {
     void power_failures_take_what_was_not_synced() {
         List<TimedFault> faults = new ArrayList<>();
         for (int at = 1_000; at < 7_000; at += 500) {
-            for (int node = 1; node <= 3; node++) { // in the middle of a sync, before which it was only written
+            for (int node = 1; node <= 3; node++) { // in the middle of a sync, when the data is written but not durable
                 faults.add(new TimedFault(
                         at * MILLI,
                         new Fault.CrashInCall(node, DiskCall.SYNC, 1, 500, Crash.POWER_FAILURE, 50 * MILLI)));
@@ -70,7 +73,7 @@ class CapabilityTest {
         assertThat(stories).hasSize(3).noneMatch(story -> speaksOutside(story, "arrive"));
     }
 
-    /** From before the end on, and for long after it. */
+    /** Returns a partition that begins before the faults end and lasts long afterwards. */
     private static TimedFault everybodyCutOff() {
         List<Direction> all = new ArrayList<>();
         for (int from = 1; from <= 3; from++) {
@@ -88,7 +91,9 @@ class CapabilityTest {
         return story.subList(begin, first(story, "all faults end", begin + 1));
     }
 
-    /** Whether a message of the node outside of the core to one inside is told of so. */
+    /**
+     * Returns whether the trace has a record of the given kind for a message from outside the core to a node inside it.
+     */
     private static boolean speaksOutside(List<String> story, String kind) {
         String core = story.get(0).substring(story.get(0).indexOf('['));
         int outside = IntStream.rangeClosed(1, 3)

@@ -60,14 +60,14 @@ class CaughtTest {
     }
 
     @Test
-    void a_benign_change_is_to_be_left_in_peace() {
+    void benign_change_is_expected_to_pass() {
         assertThat(caught(BENIGN, "-").isAsExpected()).isTrue();
         assertThat(caught(BENIGN, "3:Elected").isAsExpected()).isFalse();
         assertThat(caught(BENIGN, "3:Elected").verdict()).isEqualTo("false alarm");
     }
 
     @Test
-    void results_are_found_again_for_the_same_change_commit_and_seeds() throws IOException {
+    void saved_results_are_reused_for_the_same_change_commit_and_seeds() throws IOException {
         Caught known = caught(BUG, "17:Recovery -");
         BugResults.of(folder, "1f15558").add(known);
 
@@ -80,14 +80,14 @@ class CaughtTest {
     }
 
     @Test
-    void of_a_changed_tree_nothing_is_kept() throws IOException {
+    void results_are_not_saved_for_uncommitted_changes() throws IOException {
         BugResults.ofChangedTree().add(caught(BUG, "-"));
 
         assertThat(folder).isEmptyDirectory();
     }
 
     @Test
-    void a_file_of_something_else_is_refused() throws IOException {
+    void file_in_another_format_is_rejected() throws IOException {
         Files.writeString(folder.resolve("1f15558.tsv"), "late-sync\t17\n");
 
         assertThatThrownBy(() -> BugResults.of(folder, "1f15558"))
@@ -97,7 +97,7 @@ class CaughtTest {
     }
 
     @Test
-    void what_a_range_found_is_read_as_it_is_written() {
+    void range_result_survives_a_round_trip() {
         assertThat(First.parse("17:Recovery"))
                 .isEqualTo(new First(17, "Recovery"))
                 .hasToString("17:Recovery");
@@ -106,7 +106,7 @@ class CaughtTest {
     }
 
     @Test
-    void the_table_is_one_of_markdown() {
+    void table_is_markdown() {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         BugTable.markdown(out, List.of(caught(BUG, "17:Recovery -")));

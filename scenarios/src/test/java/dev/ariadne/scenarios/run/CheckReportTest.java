@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What {@code check} shows beside its verdict. */
+/** Tests the output of {@code check} other than its verdict. */
 class CheckReportTest {
     private static final String READ_OF_ONE = """
             {:process 0, :type :invoke, :f :read, :value nil}

@@ -39,7 +39,7 @@ class DebuggedJvmTest {
         Process debugger = start("jdb", List.of(BIN.resolve("jdb").toString(), "-attach", "127.0.0.1:" + port));
         says("jdb", "DebuggedJvm.halt()");
         try (Writer commands = debugger.outputWriter()) {
-            // It tells of a halt a little before it knows which thread that was.
+            // jdb reports a halt shortly before it knows which thread has halted.
             while (!hasSaid("jdb", "SimNetwork.arrive")) {
                 commands.write("where\n");
                 commands.flush();

@@ -26,12 +26,12 @@ class DeterminismTest {
 
     @Test
     @Tag("live")
-    void another_jvm_sees_the_same(@TempDir Path directory) throws Exception {
+    void another_jvm_gives_the_same_hashes(@TempDir Path directory) throws Exception {
         Path hashes = directory.resolve("hashes");
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UnlockExperimentalVMOptions",
-                        "-XX:hashCode=2", // identity hashes are all the same there, and random here
+                        "-XX:hashCode=2", // all identity hashes are equal in that JVM, and random in this one
                         "-cp",
                         System.getProperty("java.class.path"),
                         Main.class.getName(),
@@ -47,7 +47,7 @@ class DeterminismTest {
                 .redirectOutput(directory.resolve("output").toFile())
                 .start();
         List<String> here = new ArrayList<>();
-        for (long seed = SEEDS; seed > 0; seed--) { // in another order, too
+        for (long seed = SEEDS; seed > 0; seed--) { // also in reverse order
             here.add(0, seed + " " + hash(Scenario.SWARM.plan(seed)));
         }
         assertThat(other.waitFor()).as(() -> text(directory.resolve("output"))).isZero();
@@ -56,7 +56,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @ValueSource(longs = {50, 100})
-    void when_within_its_time_a_storage_job_is_run_makes_no_difference(long percent) {
+    void running_storage_jobs_early_or_late_does_not_change_the_run(long percent) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Plan plan = Scenario.SWARM.plan(seed);
             Knobs late = Knobs.fromText(plan.knobs()).with(Knob.JOB_LAG_PERCENT, percent);
@@ -66,7 +66,7 @@ class DeterminismTest {
     }
 
     @Test
-    void a_run_that_is_told_is_the_same_run() {
+    void tracing_does_not_change_the_run_hash() {
         List<String> story = new ArrayList<>();
         Plan plan = Scenario.SWARM.plan(3);
         assertThat(Run.of(plan, new Trace(story::add)).hash()).isEqualTo(hash(plan));
@@ -74,7 +74,7 @@ class DeterminismTest {
     }
 
     @Test
-    void a_saved_plan_is_the_same_run() throws Exception {
+    void saved_plan_reproduces_the_run() throws Exception {
         Plan plan = Scenario.SWARM.plan(4);
         assertThat(hash(PlanText.read(PlanText.write(plan)))).isEqualTo(hash(plan));
     }

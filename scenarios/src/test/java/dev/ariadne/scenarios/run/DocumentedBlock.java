@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A block of code on a page of the docs: fenced, then in a language or none, or indented by four spaces. */
+/** A code block in the docs: either fenced, with or without a language, or indented by four spaces. */
 public record DocumentedBlock(String page, int line, String language, String text) {
     private static final Path TOP = Path.of("..");
     private static final String INDENT = "    ";
     private static final String FENCE = "```";
 
-    /** All pages that readers are led to. */
+    /** Returns all user-facing pages. */
     static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(List.of(TOP.resolve("README.md"), TOP.resolve("CONTRIBUTING.md")));
         try (Stream<Path> docs = Files.list(TOP.resolve("docs"))) {

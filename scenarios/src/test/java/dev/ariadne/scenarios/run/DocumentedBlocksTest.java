@@ -17,11 +17,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every block of code in the docs, and every command of Maven, is run by a test, or its page says that it was not run. */
+/**
+ * Checks that every code block and Maven command in the docs is either run by a test or marked on its page as not run.
+ */
 class DocumentedBlocksTest {
     private static final Path TOP = Path.of("..");
 
-    /** In the middle of a sentence, or in a table. {@link DocumentedCommandsTest} knows those of {@code ./ariadne}. */
+    /**
+     * Matches a command in a sentence or a table. {@link DocumentedCommandsTest} covers the {@code ./ariadne} commands.
+     */
     private static final Pattern INLINE = Pattern.compile("`((?:mvn|gradle|bash|sbatch|\\.ci/)[^`]*)`");
 
     private static final Pattern MAVEN_OPTION = Pattern.compile("(?<= )(-pl |-P ?|-Dtest='?\\*?)([\\w,/]+)");
@@ -29,13 +33,16 @@ class DocumentedBlocksTest {
     private static final String HEADING = "\n## ";
     private static final String NOT_RUN = "not run";
 
-    /** Drawings, the output of real runs, which is another each time, and commands that somebody ran to write down what they say. */
+    /** Diagrams, output that differs in every real run, and commands that were run manually to record their output. */
     private static final List<String> BY_HAND = List.of("drawing", "example", "by hand");
 
     /** All tests by their names. */
     private static final Map<String, Path> SOURCES = sources();
 
-    /** Who runs a block, or compares it with what comes out, by its page and how it begins: a test, a script, or nobody, for a reason. */
+    /**
+     * The test or script that runs a block or verifies its output, or the reason that none does. A block is identified
+     * by its page and its beginning.
+     */
     private record Runner(String page, String begin, String who) {
         boolean runs(DocumentedBlock block) {
             return block.page().equals(page) && block.text().startsWith(begin);
@@ -137,7 +144,7 @@ class DocumentedBlocksTest {
     }
 
     @Test
-    void every_block_is_run_or_known_not_to_be() throws IOException {
+    void every_block_is_run_or_listed_as_not_run() throws IOException {
         Set<Runner> used = new LinkedHashSet<>();
         List<DocumentedBlock> unknown = new ArrayList<>();
         for (DocumentedBlock block : blocks()) {
@@ -155,7 +162,7 @@ class DocumentedBlocksTest {
     }
 
     @Test
-    void who_is_said_to_run_a_block_is_there() throws IOException {
+    void every_listed_runner_exists() throws IOException {
         for (Runner runner : RUNNERS) {
             if (runner.who().startsWith(".ci/")) {
                 assertThat(TOP.resolve(runner.who())).isExecutable();
@@ -167,7 +174,7 @@ class DocumentedBlocksTest {
         }
     }
 
-    /** What stands around a block, between two headings. */
+    /** Returns the text of the section that contains a block. */
     private static String section(Runner runner) throws IOException {
         String page = Files.readString(DocumentedBlock.pages().stream()
                 .filter(each -> each.endsWith(runner.page()))
@@ -179,7 +186,7 @@ class DocumentedBlocksTest {
     }
 
     @Test
-    void commands_of_Maven_name_modules_profiles_and_tests_that_are_there() throws IOException {
+    void maven_commands_name_existing_modules_profiles_and_tests() throws IOException {
         String poms = Files.readString(TOP.resolve("pom.xml")) + Files.readString(TOP.resolve("raft/pom.xml"));
         for (DocumentedBlock block : blocks()) {
             for (MatchResult option :

@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Every command of the docs is one that the program takes, and all but those named here are run. */
+/** Checks that the program accepts every command in the docs, and runs all except those listed here. */
 class DocumentedCommandsTest {
-    /** A command up to what the shell does with it, or what is said about it. */
+    /** Matches a command up to a shell operator or a comment. */
     private static final Pattern COMMAND = Pattern.compile("\\./ariadne ([a-z][^`\\n|>#;]*)");
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
-    /** Pages of which a test of their own runs every command. */
+    /** Pages whose commands are all run by a dedicated test. */
     private static final List<String> RUN_ELSEWHERE = List.of("raftexample.md", "http.md", "security.md");
 
-    /** What is not run, and why. */
+    /** The commands that are not run, with the reasons. */
     private static final Map<String, String> NOT_RUN = notRun();
 
     private static Map<String, String> notRun() {
@@ -81,7 +81,7 @@ class DocumentedCommandsTest {
     }
 
     @Test
-    void every_command_is_one_that_the_program_takes() throws IOException {
+    void every_documented_command_parses() throws IOException {
         for (Documented each : documented()) {
             if (each.words().size() > 1 && !each.command().contains("…")) {
                 assertThatCode(() -> Main.commandLine().parseArgs(each.words().toArray(new String[0])))
@@ -96,7 +96,7 @@ class DocumentedCommandsTest {
     @Tag("live")
     @Timeout(300)
     @Test
-    void every_command_that_needs_nothing_of_the_reader_ends_well(@TempDir Path folder) throws Exception {
+    void every_self_contained_command_succeeds(@TempDir Path folder) throws Exception {
         Map<String, Integer> codes = new TreeMap<>();
         for (Documented each : documented()) {
             if (!RUN_ELSEWHERE.contains(each.page())

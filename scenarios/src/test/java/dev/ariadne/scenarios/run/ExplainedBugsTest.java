@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The last screen and the page of a failure name its cause: planted bugs of ten kinds, each by its saved plan. */
+/**
+ * Checks that the report and the page of a failure name its cause, with the saved plans of ten kinds of planted bugs.
+ */
 class ExplainedBugsTest {
     private static final int EVENTS_MAX = 30;
 
@@ -60,7 +62,7 @@ class ExplainedBugsTest {
     }
 
     @Test
-    void what_the_docs_show_is_what_comes_out() throws Exception {
+    void documented_output_matches_the_real_output() throws Exception {
         String said;
         try (PlantedProgram planted = new PlantedProgram("lease-from-answer")) {
             said = planted.run("replay", "--plan", planOf("lease-from-answer"));
@@ -74,7 +76,7 @@ class ExplainedBugsTest {
 
     @Test
     @Tag("live")
-    void the_bug_and_the_seed_of_the_docs_go_together() throws Exception {
+    void documented_seed_finds_the_documented_bug() throws Exception {
         Matcher example = Pattern.compile(
                         "git apply scenarios/bugs/(.*)\\.patch\\s+./ariadne (replay \\S+ --seed \\d+) ")
                 .matcher(Files.readString(Checkout.ofThisProgram().root().resolve("docs/bugs.md")));
@@ -85,20 +87,20 @@ class ExplainedBugsTest {
     }
 
     @Test
-    void a_batch_ends_with_its_first_failure_cut_down() throws Exception {
+    void batch_ends_with_its_first_failure_shrunk() throws Exception {
         String said;
         try (PlantedProgram planted = new PlantedProgram("reply-before-sync")) {
             said = planted.run("fuzz", "swarm", "--seeds", "2", "--jobs", "1", "--shrink-seconds", "60");
         }
         assertThat(said)
                 .contains("2 of 2 seeds failed", "DurablePromise, seed 1")
-                .containsOnlyOnce("Events that led to the failure") // both are of one kind
+                .containsOnlyOnce("Events that led to the failure") // both failures are of the same kind
                 .contains("The failure needs no fault (of ", " and no operation (of ")
                 .contains("replay: ./ariadne replay --plan ", "swarm-1.plan --html failure.html", "--stop-at ");
     }
 
     @Test
-    void a_green_batch_is_quiet_unless_asked() {
+    void passing_batch_is_quiet_by_default() {
         assertThat(fuzz("calm", "--seeds", "2")).hasSize(1).first().asString().endsWith("nothing found");
         assertThat(fuzz("calm", "--seeds", "2", "--stats")).anyMatch(line -> line.contains("what happened"));
     }
@@ -112,10 +114,10 @@ class ExplainedBugsTest {
     }
 
     @Test
-    void the_same_plan_is_drawn_as_the_same_page() throws Exception {
+    void same_plan_renders_the_same_page() throws Exception {
         Path one = folder.resolve("one.html");
         Path other = folder.resolve("other.html");
-        String plan = planOf("lease-from-answer"); // which finds nothing without the bug, and is drawn all the same
+        String plan = planOf("lease-from-answer"); // this plan passes without the bug, but its page is still rendered
         Main.commandLine().execute("replay", "--plan", plan, "--html", one.toString());
         Main.commandLine().execute("replay", "--plan", plan, "--html", other.toString());
         assertThat(one).hasSameBinaryContentAs(other);
@@ -126,14 +128,14 @@ class ExplainedBugsTest {
         return Checkout.ofThisProgram().bugs().resolve(bug + ".plan").toString();
     }
 
-    /** From the promise on, which follows the story, up to the line that says FAILED. */
+    /** Returns the lines from the violated guarantee, which follows the trace, up to the line with FAILED. */
     private static List<String> screen(String said) {
         List<String> lines = said.lines().toList();
         int end = lines.size();
         while (!lines.get(--end).startsWith("FAILED ")) {}
         int begin = end - 1;
         int paragraphs = 0;
-        while (paragraphs < 3) { // what is broken, what it takes, how it came about
+        while (paragraphs < 3) { // the violated guarantee, the necessary faults, and the events
             paragraphs += lines.get(--begin).isEmpty() ? 1 : 0;
         }
         return lines.subList(begin + 1, end - 1);

@@ -19,7 +19,7 @@ class FailureKindsTest {
     }
 
     @Test
-    void failures_that_say_nearly_the_same_are_of_a_kind() {
+    void failures_with_similar_messages_are_grouped() {
         String start = " cannot start on a disk that is well: ";
         assertThat(add(9, "Starts", "zk2" + start + "the epoch, 3, is older than the last zxid, 34359738368"))
                 .isEqualTo(1);
@@ -39,7 +39,7 @@ class FailureKindsTest {
     }
 
     @Test
-    void nothing_is_said_where_nothing_failed() {
+    void nothing_is_printed_without_failures() {
         StringWriter text = new StringWriter();
         kinds.print(new PrintWriter(text, true));
         assertThat(text.toString()).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Small histories as people have them, each with what a user of {@code check} is told. */
+/** Runs {@code check} on small, realistic histories and compares its output with the expected one. */
 class HistoryCasesTest {
     private static final Path CASES = Path.of(System.getProperty("checker.histories", "no property checker.histories"))
             .resolve("../../cases/histories")

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the launcher has built runs for other users, and elsewhere. Maven and Java are scripts that say what they were asked. */
+/**
+ * Checks that the launcher's build runs for other users and in other locations. Maven and Java are replaced by scripts
+ * that print their arguments.
+ */
 class LauncherTest {
     private static final List<String> MODULES = List.of("raft", "kvstore", "sim/agent", "sim", "checker", "scenarios");
 
@@ -48,7 +51,7 @@ class LauncherTest {
     }
 
     @Test
-    void what_was_built_needs_no_repository_and_may_be_moved() throws Exception {
+    void build_needs_no_maven_repository_and_can_be_moved() throws Exception {
         String built = run();
         assertThat(built)
                 .contains(" node --id 1")
@@ -67,7 +70,7 @@ class LauncherTest {
         assertThat(run()).endsWith("\nC.UTF-8\n");
     }
 
-    /** With an environment as a service has it: no home, no locale. */
+    /** Runs the launcher in the environment of a service, without a home directory or a locale. */
     private String run() throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(home.resolve("ariadne").toString(), "node", "--id", "1");
         builder.environment().clear();

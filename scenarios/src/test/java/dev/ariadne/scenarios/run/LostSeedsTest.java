@@ -42,7 +42,7 @@ class LostSeedsTest {
     }
 
     @Test
-    void all_seeds_are_run_and_each_way_is_told_once() {
+    void all_seeds_run_and_each_kind_of_loss_is_reported_once() {
         assertThat(seeds.all(1, 9, out)).isFalse();
         assertThat(played).hasSize(9);
         assertThat(lines())
@@ -57,7 +57,7 @@ class LostSeedsTest {
     }
 
     @Test
-    void nothing_lost_is_said_in_the_same_words_either_way() {
+    void both_modes_report_no_loss_in_the_same_words() {
         assertThat(seeds.first(1, 2, out)).isTrue();
         assertThat(seeds.all(1, 2, out)).isTrue();
         assertThat(lines())

@@ -20,7 +20,7 @@ class MainTest {
             Pattern.compile("ariadne-?[a-z-]*(?:</artifactId>\\s*<version>|:)([0-9][^<\"]*)");
 
     @Test
-    void a_command_that_is_called_is_known_by_itself() {
+    void only_the_requested_command_is_loaded() {
         Map<String, CommandLine> all = Main.commandLine().getSubcommands();
         assertThat(all).hasSizeGreaterThan(15);
         all.keySet().stream()
@@ -31,7 +31,7 @@ class MainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"help", "--help", "-h"})
-    void who_asks_for_help_sees_all_commands(String asked) {
+    void help_lists_all_commands(String asked) {
         String all = Main.commandLine().getUsageMessage();
         StringWriter said = new StringWriter();
         int code = Main.commandLine(asked).setOut(new PrintWriter(said, true)).execute(asked);
@@ -62,7 +62,7 @@ class MainTest {
                 "docs/examples/pom.xml",
                 "docs/tutorial/pom.xml"
             })
-    void everything_names_the_version_that_the_program_has(String file) throws IOException {
+    void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));
         assertThat(named.find()).isTrue();
         assertThat("Ariadne " + named.group(1)).isEqualTo(Main.OWN_VERSION);

@@ -18,7 +18,7 @@ class MergeCommandTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    void the_report_of_shards_is_that_of_one_process_and_names_what_is_missing() throws IOException {
+    void merged_report_matches_a_single_process_and_lists_missing_shards() throws IOException {
         assertThat(ariadne("fuzz", "calm", "--seeds", "3", "--stats")).isZero();
         String whole = withoutCost(out);
 
@@ -32,7 +32,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void a_shard_that_ran_twice_counts_once_and_has_to_come_out_alike() throws IOException {
+    void repeated_shard_counts_once_and_must_have_the_same_result() throws IOException {
         shard(1);
         Path file = results.resolve("calm-1+3-1-of-2.tsv");
         Path again = results.resolve("again.tsv");
@@ -57,7 +57,7 @@ class MergeCommandTest {
         return ariadne.execute(args);
     }
 
-    /** What was printed, but for what differs from run to run. */
+    /** Returns the output without the parts that vary between runs. */
     private static String withoutCost(StringWriter printed) {
         return printed.toString()
                 .replaceAll("(?m)^(  cpu micros|  a CPU-second|commit ).*\\R", "")

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What a node says, in one line, when it cannot run. */
+/** Checks the one-line messages of a node that cannot run. */
 class NodeCommandTest {
     private static final int CANNOT_RUN = 1;
     private static final int USAGE = 2;
@@ -29,7 +29,7 @@ class NodeCommandTest {
     Path temporary;
 
     @Test
-    void a_port_in_use() throws Exception {
+    void port_in_use_is_reported() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             complains(CANNOT_RUN, "cannot listen at " + address + " for other nodes: ", "--cluster", address);
@@ -44,7 +44,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void a_directory_that_cannot_be_used() throws Exception {
+    void unusable_directory_is_reported() throws Exception {
         Path file = Files.createFile(temporary.resolve("file"));
         complains(CANNOT_RUN, "cannot open directory " + file + ": ", "--data", file.toString());
         Path nowhere = temporary.resolve("no/where");
@@ -54,13 +54,13 @@ class NodeCommandTest {
     }
 
     @Test
-    void a_directory_that_holds_something_else() throws Exception {
+    void directory_with_other_contents_is_rejected() throws Exception {
         Files.createFile(temporary.resolve("letter"));
         complains(CANNOT_RUN, temporary + " is not formatted", "--data", temporary.toString());
     }
 
     @Test
-    void flags_that_make_no_sense() {
+    void invalid_flags_are_rejected() {
         complains(USAGE, "'nonsense' is not an address", "--cluster", "nonsense");
         complains(USAGE, "--id 4 is out of range: --cluster has 1 addresses", "--id", "4");
         complains(USAGE, "port must be between 0 and 65535, but is 99999", "--cluster", "127.0.0.1:99999");
@@ -72,7 +72,7 @@ class NodeCommandTest {
 
     @Test
     @Tag("live")
-    void as_a_process_it_stops_when_told_to_and_refuses_a_damaged_log() throws Exception {
+    void process_stops_on_request_and_rejects_a_corrupted_log() throws Exception {
         try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
             Process node = cluster.start(1);
             Path log = temporary.resolve("node-1/wal-0000000000000001");
@@ -93,7 +93,7 @@ class NodeCommandTest {
             assertThat(damaged.waitFor(120, TimeUnit.SECONDS)).isTrue();
             assertThat(damaged.exitValue()).isEqualTo(CANNOT_RUN);
             assertThat(Files.readAllLines(cluster.log(1)))
-                    .filteredOn(line -> !line.startsWith("SLF4J")) // which only tests have on the class path
+                    .filteredOn(line -> !line.startsWith("SLF4J")) // SLF4J is on the class path only in tests
                     .singleElement()
                     .asString()
                     .startsWith("ariadne: " + temporary.resolve("node-1") + " is damaged: " + log.getFileName() + ": ");
@@ -102,13 +102,13 @@ class NodeCommandTest {
 
     @Test
     @Tag("live")
-    void as_a_process_it_shuts_down_on_sigterm_and_exits_with_0() throws Exception {
+    void process_shuts_down_on_sigterm_and_exits_with_0() throws Exception {
         try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
             Process node = cluster.start(1);
             while (node.isAlive() && !Files.readString(cluster.log(1)).contains("node 1 serves clients at ")) {
                 assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();
             }
-            assertThat(node.toHandle().destroy()).isTrue(); // the process would close standard input as well
+            assertThat(node.toHandle().destroy()).isTrue(); // Process.destroy would also close standard input
             assertThat(node.waitFor(120, TimeUnit.SECONDS)).isTrue();
             assertThat(node.exitValue()).isZero();
             assertThat(Files.readAllLines(cluster.log(1)))
@@ -167,14 +167,14 @@ class NodeCommandTest {
     }
 
     @Test
-    void what_is_printed_is_a_file_that_says_the_same() throws Exception {
+    void printed_configuration_gives_the_same_settings_when_read_back() throws Exception {
         List<String> all = printed(Map.of(), "--waiting", "99", "--cluster", "127.0.0.1:1,127.0.0.1:2", "--id", "2");
         Path file = Files.write(temporary.resolve("node.conf"), all);
         assertThat(printed(Map.of(), "--config", file.toString())).isEqualTo(all);
     }
 
     @Test
-    void settings_that_make_no_sense() throws Exception {
+    void invalid_settings_are_rejected() throws Exception {
         says(
                 "ARIADNE_PORT: Invalid value for option '--port': 'high' is not an int",
                 "",

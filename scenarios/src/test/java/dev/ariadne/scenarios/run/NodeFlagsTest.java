@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What stands around a node when it is started: flags as raftexample has them, and the environment of a container. */
+/** Tests a node's start-up with raftexample's flags and in a container's environment. */
 class NodeFlagsTest {
     @TempDir
     private Path temporary;
@@ -45,7 +45,7 @@ class NodeFlagsTest {
         assertThat(err.toString()).contains("is not one of the initial members");
     }
 
-    /** What a node would run with. */
+    /** Returns the effective settings of a node. */
     private static String settings(Map<String, String> environment, String... flags) {
         StringWriter out = new StringWriter();
         CommandLine command = new CommandLine(new NodeCommand(environment)).setOut(new PrintWriter(out, true));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes print when others are gone. */
+/** Tests the log messages of nodes whose peers are down. */
 @Tag("live")
 @Timeout(60)
 class NodeLogTest {
@@ -20,7 +20,7 @@ class NodeLogTest {
     Path temporary;
 
     @Test
-    void who_is_left_says_who_is_gone_and_when_that_is_too_many() throws Exception {
+    void remaining_nodes_log_unreachable_peers_and_the_loss_of_quorum() throws Exception {
         try (LiveCluster cluster = new LiveCluster(temporary, 3, NodeCommand.class.getName(), LiveCluster.SMALL)) {
             cluster.startAll();
             List<Integer> left = new ArrayList<>(cluster.members());
@@ -48,7 +48,7 @@ class NodeLogTest {
         }
     }
 
-    /** Waits until the log of one of these nodes has a line that ends like this, with its id, and returns that. */
+    /** Waits until one of these nodes logs a line with its ID and the given ending. Returns that node's ID. */
     private static int whoSays(LiveCluster cluster, List<Integer> ids, String end)
             throws IOException, InterruptedException {
         while (true) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** That what {@code docs/operations.md} gives to copy can be used. */
+/** Checks that the snippets in {@code docs/operations.md} are usable. */
 class OperationsPageTest {
     private static final Path VERIFIER = Path.of("/usr/bin/systemd-analyze");
 
@@ -32,7 +32,7 @@ class OperationsPageTest {
     }
 
     @Test
-    void systemd_takes_the_unit() throws Exception {
+    void systemd_accepts_the_unit_file() throws Exception {
         assumeTrue(Files.isExecutable(VERIFIER), "no systemd on this machine");
         Path launcher = Path.of("../ariadne").toRealPath();
         String unit = find("(?s)```ini\\n(.*?)```").replace("/opt/ariadne/ariadne", launcher.toString());
@@ -46,7 +46,7 @@ class OperationsPageTest {
     }
 
     @Test
-    void the_file_with_settings_has_settings_only() throws Exception {
+    void settings_file_contains_only_valid_settings() throws Exception {
         String settings = find("    # /etc/ariadne/node.conf\\n((?:    .*\\n)+)");
         assertThat(settings.lines()).hasSizeGreaterThan(8);
         Path keys = Path.of("/etc/ariadne");

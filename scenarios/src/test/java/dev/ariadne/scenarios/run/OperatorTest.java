@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What an operator does where nothing goes wrong. */
+/** Tests the simulated operator's actions in runs without faults. */
 class OperatorTest {
     @Test
-    void a_replaced_machine_is_removed_learns_and_gets_its_vote_back() {
+    void replaced_machine_is_removed_rejoins_as_a_learner_and_is_promoted() {
         Counts counts = counts("replace 3");
         assertThat(counts.get(Count.MACHINES_REPLACED)).isEqualTo(1);
         assertThat(counts.get(Count.MEMBERSHIP_CHANGES)).isEqualTo(3);
     }
 
     @Test
-    void who_was_removed_gets_another_machine_once_the_change_is_over() {
+    void removed_node_gets_a_new_machine_after_the_change_completes() {
         Counts counts = counts("change joint_explicit v4 r1", "change auto");
         assertThat(counts.get(Count.JOINT_CONFIGURATIONS)).isEqualTo(1);
         assertThat(counts.get(Count.MEMBERSHIP_CHANGES)).isEqualTo(2);
@@ -40,12 +40,12 @@ class OperatorTest {
     }
 
     @Test
-    void the_leader_hands_over_to_whoever_does_not_lead() {
+    void leadership_is_transferred_to_a_node_that_is_not_the_leader() {
         assertThat(counts("transfer 1", "transfer 2").get(Count.TRANSFERS)).isPositive();
     }
 
     @Test
-    void an_old_copy_of_a_disk_is_refused_and_its_node_joins_again_with_an_empty_one() {
+    void old_disk_copy_is_rejected_and_its_node_rejoins_with_an_empty_disk() {
         for (int node = 1; node <= 3; node++) { // one of them leads all the time
             Counts counts = counts(
                     new TimedOperation(1_000_000_000, "operator copy-disk " + node),

@@ -31,7 +31,7 @@ class PlantedBugTest {
     private Path folder;
 
     @Test
-    void a_patch_says_what_it_breaks_and_who_should_notice() {
+    void patch_header_has_a_summary_and_the_expected_oracles() {
         PlantedBug bug = PlantedBug.parse(FILE, "row: WD-02, WD-20\n" + HEAD + CHANGE);
 
         assertThat(bug.name()).isEqualTo("late-sync");
@@ -46,7 +46,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void whoever_sees_a_bug_found_reads_what_was_promised() throws IOException {
+    void every_expected_oracle_has_a_description_of_its_guarantee() throws IOException {
         assertThat(PlantedBug.all(Checkout.ofThisProgram().bugs()))
                 .flatExtracting(PlantedBug::expected)
                 .allSatisfy(oracle -> assertThat(Promises.of(oracle)).as(oracle).isNotEmpty());
@@ -62,7 +62,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void only_another_change_is_another_bug() {
+    void bug_hash_depends_only_on_the_change() {
         PlantedBug bug = PlantedBug.parse(FILE, HEAD + CHANGE);
 
         assertThat(PlantedBug.parse(FILE, "row: WD-20\n" + HEAD + CHANGE).hash())
@@ -92,7 +92,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void a_patch_without_its_head_is_refused() {
+    void patch_without_a_header_is_rejected() {
         refuses("expect: Recovery\n" + CHANGE, "no line 'summary: …' in front of the first change");
         refuses("summary: x\nexpect: \n" + CHANGE, "no line 'expect: …' in front of the first change");
         refuses("summary: x\n" + CHANGE + "expect: Recovery\n", "no line 'expect: …' in front of the first change");
@@ -123,7 +123,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void the_table_of_results_names_no_bug_that_is_gone() throws IOException {
+    void results_table_names_only_existing_bugs() throws IOException {
         Path bugs = Checkout.ofThisProgram().bugs();
         assertThat(Files.readAllLines(bugs.resolve("results.tsv")).stream()
                         .filter(line -> !line.startsWith("#"))
@@ -144,7 +144,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void a_patch_that_no_longer_applies_is_refused() throws IOException {
+    void patch_that_no_longer_applies_is_rejected() throws IOException {
         Path file = folder.resolve("outdated.patch");
         Files.writeString(file, HEAD + CHANGE.replace("-package dev.ariadne.raft.storage;", "-package was.once;"));
 
@@ -154,7 +154,7 @@ class PlantedBugTest {
     }
 
     @Test
-    void an_unknown_bug_is_a_matter_of_usage() {
+    void unknown_bug_is_a_usage_error() {
         StringWriter err = new StringWriter();
         CommandLine commandLine = Main.commandLine().setErr(new PrintWriter(err, true));
 

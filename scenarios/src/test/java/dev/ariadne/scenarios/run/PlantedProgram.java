@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
-/** This program with a planted bug, in the same JVM: only the files that the patch changes are compiled, and all classes loaded anew. */
+/**
+ * Runs this program with a planted bug in the same JVM. Only the patched files are compiled, and all classes are
+ * reloaded.
+ */
 final class PlantedProgram implements AutoCloseable {
     private static final Pattern CHANGED = Pattern.compile("(?m)^\\+\\+\\+ (?:b/)?(\\S+)");
 
@@ -47,7 +50,7 @@ final class PlantedProgram implements AutoCloseable {
         classes = new Planted(compiled);
     }
 
-    /** What a command says. */
+    /** Runs a command and returns its output. */
     String run(String... arguments) throws Exception {
         StringWriter said = new StringWriter();
         Object line = call(classes.loadClass(Main.class.getName()), null, "commandLine", (Object) arguments);
@@ -71,7 +74,7 @@ final class PlantedProgram implements AutoCloseable {
         classes.close();
     }
 
-    /** Finds the planted classes first, and has classes of its own of everything else of this program. */
+    /** Prefers the patched classes, and loads its own copy of all other classes of this program. */
     private static final class Planted extends URLClassLoader {
         Planted(Path compiled) throws IOException {
             super(urls(compiled), PlantedProgram.class.getClassLoader());

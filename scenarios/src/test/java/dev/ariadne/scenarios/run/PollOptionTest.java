@@ -18,7 +18,7 @@ class PollOptionTest {
     }
 
     @Test
-    void it_can_be_told_otherwise() {
+    void option_overrides_the_default() {
         assertThat(nanos("0")).isZero();
         assertThat(nanos("200")).isEqualTo(200_000);
         assertThatThrownBy(() -> nanos("-1")).hasMessage("--poll-micros must be between 0 and 10000, not -1");

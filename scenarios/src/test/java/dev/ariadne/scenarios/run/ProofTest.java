@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ProofTest {
     private static final Seeds SEEDS = new Seeds(1, 5, false);
 
-    /** A run that is a function of its seed, but for one record of seed 3 from the second run on. */
+    /** Returns deterministic runs, except that one record of seed 3 differs from its second run on. */
     private static LocalTwin leakingAt(long record) {
         AtomicInteger runsOfThree = new AtomicInteger();
         return new LocalTwin((seed, trace) -> {
@@ -49,13 +49,13 @@ class ProofTest {
     }
 
     @Test
-    void what_does_not_differ_is_said_to_be_the_same() throws IOException {
+    void identical_runs_are_reported_as_identical() throws IOException {
         assertThat(compare(leakingAt(9_999), leakingAt(9_999)))
                 .containsSubsequence("again", "the same", "nothing differs");
     }
 
     @Test
-    void the_first_record_that_differs_is_shown_with_both_stories_and_stacks() throws IOException {
+    void first_differing_record_is_shown_with_both_traces_and_stacks() throws IOException {
         LocalTwin twin = leakingAt(2_500);
         assertThat(compare(twin, twin))
                 .contains("1 of 5 seeds DIFFER, first seed 3", "NOT deterministic")
@@ -70,7 +70,7 @@ class ProofTest {
     }
 
     @Test
-    void so_is_a_record_that_differs_in_its_digest_alone() throws IOException {
+    void record_that_differs_only_in_its_digest_is_shown() throws IOException {
         AtomicInteger runs = new AtomicInteger();
         LocalTwin twin = new LocalTwin((seed, trace) -> {
             int run = runs.incrementAndGet();
@@ -90,7 +90,7 @@ class ProofTest {
     }
 
     @Test
-    void the_very_first_record_may_be_the_one_and_so_may_the_last() throws IOException {
+    void difference_in_the_first_or_last_record_is_found() throws IOException {
         for (long record : List.of(1L, 1_024L, 1_025L, 5_000L)) {
             LocalTwin twin = leakingAt(record);
             assertThat(compare(twin, twin))
@@ -108,7 +108,7 @@ class ProofTest {
     }
 
     @Test
-    void a_difference_that_does_not_come_again_is_one_all_the_same() throws IOException {
+    void difference_that_cannot_be_reproduced_still_fails() throws IOException {
         AtomicInteger runs = new AtomicInteger();
         LocalTwin twin = new LocalTwin((seed, trace) -> {
             record(trace, 1, runs.incrementAndGet() == 1 ? 1 : 2, "does");
@@ -120,7 +120,7 @@ class ProofTest {
 
     @Test
     @Tag("live")
-    void another_jvm_tells_the_same_story() throws IOException {
+    void another_jvm_gives_the_same_trace() throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         try (Twin here = ProveCommand.here(Scenario.SWARM);
                 Twin there = new JvmTwin(home, List.of("swarm"), List.of())) {

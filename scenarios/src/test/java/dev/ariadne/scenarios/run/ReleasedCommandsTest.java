@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Scripts that were written for the last release go on working. */
+/** Checks that scripts written for the last release still work. */
 class ReleasedCommandsTest {
     @Test
-    void every_released_command_and_flag_is_still_taken() throws IOException {
+    void every_released_command_and_flag_is_still_accepted() throws IOException {
         List<String> released = Resources.readLines(
                 Resources.getResource(ReleasedCommandsTest.class, "released-commands.txt"), StandardCharsets.UTF_8);
         List<String> taken = new ArrayList<>();
@@ -24,7 +24,9 @@ class ReleasedCommandsTest {
                         released.stream().filter(line -> !line.startsWith("# ")).toList());
     }
 
-    /** What a command takes, as the list of the release says it; an option whose value may be left out is in it twice. */
+    /**
+     * Lists a command's options in the format of the release's list. An option with an optional value appears twice.
+     */
     private static void describe(String path, CommandLine command, List<String> lines) {
         lines.add(path);
         command.getCommandSpec().positionalParameters().forEach(argument -> lines.add(path + " #" + argument.index()));

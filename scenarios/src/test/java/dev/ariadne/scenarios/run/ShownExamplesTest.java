@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What CONTRIBUTING.md, docs/checking.md, docs/transactions.md and docs/faults.md show in Java, in Clojure and as a command with its output. */
+/**
+ * Runs the Java, Clojure and command-line examples in CONTRIBUTING.md, docs/checking.md, docs/transactions.md and
+ * docs/faults.md.
+ */
 class ShownExamplesTest {
     private static final String WRITE_SKEW = """
             {:process 0, :type :invoke, :f :txn, :value [[:append :x 1] [:r :y nil]]}
@@ -43,7 +46,7 @@ class ShownExamplesTest {
                 .orElseThrow();
     }
 
-    /** The files that the pages speak of. */
+    /** Returns the files that the pages refer to. */
     private Map<String, String> histories() throws IOException {
         String stale = code("docs/checking.md", "");
         Files.writeString(directory.resolve("stale.edn"), stale);
@@ -52,7 +55,7 @@ class ShownExamplesTest {
     }
 
     @Test
-    void a_check_says_what_is_shown() throws IOException {
+    void check_prints_the_documented_output() throws IOException {
         for (String page : histories().keySet()) {
             String shown = blocks(page).stream()
                     .map(DocumentedBlock::text)

@@ -6,11 +6,11 @@ import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 
-/** A scenario as a simulation, so that JUnit plays its seeds. */
+/** Adapts a scenario to a simulation, so that JUnit runs its seeds. */
 final class SimScenario {
     private SimScenario() {}
 
-    /** Plays the plan of the simulation's seed, and stops at what violates an oracle. */
+    /** Runs the plan for the simulation's seed, and stops at the first violation. */
     static RunReport play(Scenario scenario, Sim sim) {
         Plan plan = scenario.plan(sim.seed());
         sim.planned(plan);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The commands that look at what a node has stored: wal, snapshot, backup and restore. */
+/** Tests the commands for a node's stored data: wal, snapshot, backup and restore. */
 @Tag("live")
 class StoredDataTest {
     private static final int DAMAGED = 1;
@@ -44,7 +44,7 @@ class StoredDataTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    /** A node alone, which is stopped; there is a backup of it. */
+    /** Creates a stopped single-node cluster and a backup of it. */
     @BeforeEach
     void store() throws Exception {
         data = temporary.resolve("node-1");
@@ -64,7 +64,7 @@ class StoredDataTest {
     }
 
     @Test
-    void a_dump_shows_every_entry_with_its_place_and_changes_nothing() throws Exception {
+    void dump_shows_every_entry_with_its_position_and_changes_nothing() throws Exception {
         Map<String, String> before = contents();
         assertThat(run("wal", "dump", data.toString())).isZero();
         assertThat(out.toString())
@@ -84,7 +84,7 @@ class StoredDataTest {
     }
 
     @Test
-    void damage_is_named_with_file_and_offset() throws Exception {
+    void corruption_is_reported_with_file_and_offset() throws Exception {
         Path log = data.resolve("wal-0000000000000001");
         byte[] bytes = Files.readAllBytes(log);
         int first = firstFrame();
@@ -111,7 +111,7 @@ class StoredDataTest {
     }
 
     @Test
-    void what_is_no_node_is_wrong_usage() throws Exception {
+    void missing_or_empty_data_directory_is_a_usage_error() throws Exception {
         assertThat(run("wal", "verify", temporary.resolve("nowhere").toString()))
                 .isEqualTo(USAGE);
         assertThat(run("wal", "dump", temporary.resolve("nowhere").toString())).isEqualTo(USAGE);
@@ -126,7 +126,7 @@ class StoredDataTest {
     }
 
     @Test
-    void a_backup_is_shown_and_damage_in_it_named() throws Exception {
+    void backup_is_shown_and_its_corruption_is_reported() throws Exception {
         assertThat(run("snapshot", "dump", backup())).isZero();
         assertThat(out.toString())
                 .containsPattern("keys 2, sessions [12] of at most 10000")
@@ -146,7 +146,7 @@ class StoredDataTest {
     }
 
     @Test
-    void a_backup_is_restored_into_an_empty_directory_alone() {
+    void backup_is_restored_only_into_an_empty_directory() {
         assertThat(restore(data, "1")).isEqualTo(DAMAGED);
         assertThat(err.toString()).contains(data + " is not empty: it holds ").hasLineCount(1);
         clear();
@@ -161,7 +161,7 @@ class StoredDataTest {
     }
 
     @Test
-    void a_backup_is_for_administrators_where_nodes_ask() throws Exception {
+    void backup_requires_an_administrator_if_authentication_is_enabled() throws Exception {
         Path tokens = Files.writeString(temporary.resolve("tokens"), "0123456789abcdef0123456789abcdef\n");
         Path file = temporary.resolve("another");
         Security asking =
@@ -171,7 +171,7 @@ class StoredDataTest {
             assertThat(run("backup", file.toString(), "--from", from)).isEqualTo(1);
             assertThat(err.toString()).contains(" returned 401: ").hasLineCount(1);
             int code = 1;
-            for (int i = 0; i < 100 && code != 0; i++) { // until it leads, a node alone has nothing to say
+            for (int i = 0; i < 100 && code != 0; i++) { // a single node cannot respond until it has become the leader
                 code = run("backup", file.toString(), "--from", from, "--token-file", tokens.toString());
                 LockSupport.parkNanos(100_000_000);
             }
@@ -183,7 +183,7 @@ class StoredDataTest {
     }
 
     @Test
-    void a_backup_of_nobody_is_none() {
+    void backup_of_an_unreachable_cluster_fails() {
         Path file = temporary.resolve("another");
         assertThat(run("backup", file.toString(), "--from", "http://127.0.0.1:1"))
                 .isEqualTo(1);
@@ -195,9 +195,9 @@ class StoredDataTest {
         assertThat(err.toString()).contains(backup() + " already exists");
     }
 
-    /** As the launcher starts it: through a pipe into a reader that has soon seen enough. */
+    /** Starts the command as the launcher does, piped into a reader that closes early. */
     @Test
-    void who_reads_the_beginning_alone_gets_no_stack_trace() throws Exception {
+    void closed_pipe_causes_no_stack_trace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "
                 + System.getProperty("java.class.path") + " dev.ariadne.scenarios.run.Main ";
         Path errors = temporary.resolve("errors");

@@ -23,7 +23,7 @@ class SyntheticHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void its_registers_are_atomic(long seed) {
+    void generated_histories_are_linearizable(long seed) {
         assertThat(answer("register", REGISTER.withCrashedWrites(5).play(seed))).isEqualTo(Answer.LINEARIZABLE);
         assertThat(answer("register", REGISTER.withValues(3).play(seed))).isEqualTo(Answer.LINEARIZABLE);
         assertThat(answer("key-value", REGISTER.withKeys(3).play(seed))).isEqualTo(Answer.LINEARIZABLE);
@@ -34,7 +34,7 @@ class SyntheticHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void a_stale_read_is_one_that_no_order_explains(long seed) {
+    void stale_read_is_not_linearizable(long seed) {
         SyntheticHistory stale = REGISTER.withStaleRead();
         assertThat(answer("register", stale.play(seed))).isEqualTo(Answer.NOT_LINEARIZABLE);
         assertThat(answer("key-value", stale.withKeys(3).play(seed))).isEqualTo(Answer.NOT_LINEARIZABLE);
@@ -42,7 +42,7 @@ class SyntheticHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void as_many_writes_crash_as_asked_for(long seed) {
+    void requested_number_of_writes_crash(long seed) {
         assertThat(REGISTER.withCrashedWrites(7).play(seed).operations())
                 .hasSize(300)
                 .filteredOn(operation -> operation.outcome() == Outcome.UNKNOWN)

@@ -129,7 +129,7 @@ class TransactionCheckTest {
     }
 
     @Test
-    void a_bank_has_a_total() throws IOException {
+    void bank_workload_checks_the_total() throws IOException {
         String bank = """
                 {:process 0, :type :invoke, :f :read}
                 {:process 0, :type :ok, :f :read, :value {0 10, 1 10}}
