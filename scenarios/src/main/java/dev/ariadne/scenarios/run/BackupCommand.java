@@ -33,14 +33,14 @@ public final class BackupCommand implements Callable<Integer> {
     private static final String HTTPS = "https://";
 
     @Parameters(paramLabel = "FILE", description = "Backup file to create. It must not exist.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
     @Option(
             names = "--from",
             defaultValue = "http://127.0.0.1:9121",
             description = "Client address of any node. Default: ${DEFAULT-VALUE}.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private String from;
 
     @Option(names = "--ca", description = "CA certificate (PEM) that signs the nodes' certificates. Enables HTTPS.")
@@ -50,7 +50,7 @@ public final class BackupCommand implements Callable<Integer> {
     private @Nullable Path tokens;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -108,7 +108,7 @@ final class BenchCommand implements Callable<Integer> {
     private @Nullable Path histories;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     private final Figures figures = new Figures();

@@ -66,7 +66,7 @@ final class BenchStoreCommand implements Callable<Integer> {
             split = " ",
             defaultValue = "-XX:+UseG1GC",
             description = "With --puts: JVM options of the nodes. Default: ${DEFAULT-VALUE}.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private List<String> jvm;
 
     @Option(
@@ -76,7 +76,7 @@ final class BenchStoreCommand implements Callable<Integer> {
     private @Nullable Path data;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -65,7 +65,7 @@ final class BugsCommand implements Callable<Integer> {
     private boolean savePlans;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -72,7 +72,7 @@ final class CampaignCommand implements Callable<Integer> {
     private boolean noRun;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

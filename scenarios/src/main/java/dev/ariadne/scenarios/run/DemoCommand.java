@@ -77,7 +77,7 @@ public final class DemoCommand implements Callable<Integer> {
     private @Nullable Path export;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

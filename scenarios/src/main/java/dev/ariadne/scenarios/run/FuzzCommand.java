@@ -99,7 +99,7 @@ final class FuzzCommand implements Callable<Integer> {
     private @Nullable Path hashes;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

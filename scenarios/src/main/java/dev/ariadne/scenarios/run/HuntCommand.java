@@ -36,7 +36,7 @@ final class HuntCommand implements Callable<Integer> {
     private @Nullable Integer jobs;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

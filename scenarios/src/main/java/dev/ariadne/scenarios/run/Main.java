@@ -61,7 +61,7 @@ public final class Main implements Runnable {
             HelpCommand.class);
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     /** Runs a command and exits with its status. */

@@ -41,7 +41,7 @@ final class MergeCommand implements Callable<Integer> {
     private boolean stats;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

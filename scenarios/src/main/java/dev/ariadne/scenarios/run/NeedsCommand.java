@@ -30,7 +30,7 @@ final class NeedsCommand implements Callable<Integer> {
     private Path file = Path.of("");
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

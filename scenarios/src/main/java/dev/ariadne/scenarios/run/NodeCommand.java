@@ -58,7 +58,7 @@ public final class NodeCommand implements Callable<Integer> {
             split = ",",
             description = "Comma-separated peer addresses of all nodes. Every node must get the same list. Default: "
                     + "${DEFAULT-VALUE}.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private List<String> cluster;
 
     @Option(
@@ -153,7 +153,7 @@ public final class NodeCommand implements Callable<Integer> {
     private @Nullable Path clock;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     private final Map<String, String> environment;

@@ -52,7 +52,7 @@ final class PowerLossCommand implements Callable<Integer> {
     private @Nullable String filesystem;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

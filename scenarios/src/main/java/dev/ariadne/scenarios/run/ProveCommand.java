@@ -50,7 +50,7 @@ final class ProveCommand implements Callable<Integer> {
     private @Nullable Path jvm;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

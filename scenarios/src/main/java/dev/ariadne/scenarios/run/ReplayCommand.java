@@ -110,7 +110,7 @@ final class ReplayCommand implements Callable<Integer> {
     private int debugPort;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     /** The events of the run, from which a failure is explained. */

@@ -36,7 +36,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             description = "Backup file, or the data directory of a stopped node. It is not modified.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
     @Option(
@@ -44,7 +44,7 @@ public final class RestoreCommand implements Callable<Integer> {
             required = true,
             split = ",",
             description = "Comma-separated peer addresses of all nodes of the new cluster.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private List<String> cluster;
 
     @Option(
@@ -63,7 +63,7 @@ public final class RestoreCommand implements Callable<Integer> {
             defaultValue = "",
             description = "Name that identifies this restore. Use a new name each time you restore the same backup to "
                     + "the same addresses.")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private String name;
 
     @Option(
@@ -74,7 +74,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private int sessions;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

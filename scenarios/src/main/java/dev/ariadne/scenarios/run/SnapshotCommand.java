@@ -22,7 +22,7 @@ public final class SnapshotCommand implements Runnable {
     private static final int SHOWN_MAX = 60;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -75,7 +75,7 @@ final class TortureCommand implements Callable<Integer> {
     private boolean plant;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     /** The time of the last progress line. */

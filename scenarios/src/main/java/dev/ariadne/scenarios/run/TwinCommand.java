@@ -22,11 +22,11 @@ final class TwinCommand implements Callable<Integer> {
     private ScenarioChoice choice = new ScenarioChoice();
 
     @Parameters(index = "0")
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private String scenario;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -33,7 +33,7 @@ public final class WalCommand implements Runnable {
     private static final int SHOWN_MAX = 120;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // by picocli, before the call
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override

@@ -26,7 +26,7 @@ class CapabilityTest {
     private static final long MILLI = 1_000_000;
 
     @Test
-    void power_failures_take_what_was_not_synced() {
+    void power_loss_discards_unsynced_data() {
         List<TimedFault> faults = new ArrayList<>();
         for (int at = 1_000; at < 7_000; at += 500) {
             for (int node = 1; node <= 3; node++) { // in the middle of a sync, when the data is written but not durable
@@ -41,7 +41,7 @@ class CapabilityTest {
     }
 
     @Test
-    void a_partition_lasts_until_others_lead() {
+    void partition_lasts_until_another_leader_is_elected() {
         List<TimedFault> faults = new ArrayList<>();
         for (int alone = 1; alone <= 3; alone++) { // one of them leads
             List<Integer> others = Stream.of(1, 2, 3)
@@ -59,7 +59,7 @@ class CapabilityTest {
 
     @Test
     @Tag("live")
-    void while_a_core_is_well_nobody_else_is() {
+    void healing_the_core_leaves_the_other_nodes_faulty() {
         List<List<String>> stories = new ArrayList<>();
         for (long seed = 1; stories.size() < 3 && seed <= 60; seed++) {
             List<String> story = new ArrayList<>();

@@ -157,7 +157,8 @@ final class SimFileChannel extends FileChannel {
             file.checkWritable();
         }
         long done = 0;
-        long there = Math.min(count, size() - position); // measured first, since the target may append to this same file
+        // Measured first, since the target may append to this same file.
+        long there = Math.min(count, size() - position);
         while (done < there) {
             ByteBuffer some = ByteBuffer.allocate((int) Math.min(there - done, TRANSFER_MAX));
             if (read(some, position + done) <= 0) {

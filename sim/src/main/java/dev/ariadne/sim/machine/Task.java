@@ -1,6 +1,6 @@
 package dev.ariadne.sim.machine;
 
-/** Code that a test runs on a machine: ordinary, blocking code. */
+/** Ordinary blocking code that a test runs on a machine. */
 @FunctionalInterface
 public interface Task {
     void run() throws Exception;

@@ -85,7 +85,7 @@ final class TestFiles {
             tree.delete(file.toString());
             syncDirectory(file);
         } catch (NoSuchFileException e) {
-            // as it is to be
+            // already absent
         }
     }
 
@@ -94,7 +94,7 @@ final class TestFiles {
             tree.createDirectory(path, 0755);
             syncDirectory(Path.of(path));
         } catch (FileAlreadyExistsException e) {
-            // as it is
+            // already exists
         }
     }
 
@@ -111,7 +111,7 @@ final class TestFiles {
             DiskFile open = tree.open(path, 0);
             ByteBuffer bytes = ByteBuffer.allocate((int) open.size());
             while (bytes.hasRemaining() && open.read(bytes.position(), bytes) > 0) {
-                // until all of it is there
+                // the condition reads until the buffer is full
             }
             return Arrays.copyOf(bytes.array(), bytes.position());
         });

@@ -1,8 +1,9 @@
 /**
  * Machines, which run unmodified programs with threads, sockets and files.
  *
- * <p>A {@link dev.ariadne.sim.machine.Machine} is what a test sees. Each of its incarnations is a {@link
- * dev.ariadne.sim.machine.MachineProcess}, which has threads of its own and classes from a {@link dev.ariadne.sim.machine.ProgramSpace}.
+ * <p>Tests use {@link dev.ariadne.sim.machine.Machine}. Each incarnation of a machine is a {@link
+ * dev.ariadne.sim.machine.MachineProcess}, which has its own threads and gets its classes from a {@link
+ * dev.ariadne.sim.machine.ProgramSpace}.
  */
 @NullMarked
 package dev.ariadne.sim.machine;

@@ -68,7 +68,8 @@ final class HeldMonitors {
         if (at < told) {
             told--;
             thread.leave(object);
-            thread.threads.shared.leave(thread, object); // even if this thread was killed, since other threads may be waiting for the monitor
+            // Even a killed thread must release the monitor, since other threads may be waiting for it.
+            thread.threads.shared.leave(thread, object);
         }
     }
 

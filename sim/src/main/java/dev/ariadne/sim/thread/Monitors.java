@@ -91,7 +91,8 @@ public final class Monitors {
             queue(thread, monitor);
             waitFor(thread, Long.MAX_VALUE, false);
             unqueue(thread);
-            monitor = monitor(wanted.object); // an unused monitor may have been removed in the meantime, so look it up again
+            // An unused monitor may have been removed in the meantime, so look it up again.
+            monitor = monitor(wanted.object);
         }
         monitor.owner = thread;
         monitor.entered = times;

@@ -144,7 +144,7 @@ class DiskFaultsTest {
     // Failures and time.
 
     @Test
-    void reads_and_writes_may_fail_and_are_not_done() throws IOException {
+    void failed_reads_and_writes_have_no_effect() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         disk.faults().fail(DiskCall.READ, rig.now(), FOREVER, 1);
         disk.faults().fail(DiskCall.WRITE, rig.now(), FOREVER, 2);

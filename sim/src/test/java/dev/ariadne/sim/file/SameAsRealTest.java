@@ -81,7 +81,8 @@ class SameAsRealTest {
     }
 
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_21) // if a call is invalid for several reasons, later JDKs may report a different one
+    // If a call is invalid for several reasons, later JDKs may report a different one.
+    @EnabledForJreRange(max = JRE.JAVA_21)
     void the_same_calls_have_the_same_results(@TempDir Path directory) throws IOException {
         for (int seed = 1; seed <= 100; seed++) {
             Path home = Files.createDirectories(directory.resolve(seed + "/links/may/lead/out/of/home"));

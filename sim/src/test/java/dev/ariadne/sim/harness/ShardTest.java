@@ -46,7 +46,8 @@ class ShardTest {
         assertThatThrownBy(() -> Shard.of(Map.of("JOB_COMPLETION_INDEX", "2")))
                 .hasMessage(
                         "this is a part of a job, but SIM_SHARDS is missing; set SIM_SHARD=3/8, or 1/1 to run all seeds");
-        assertThatThrownBy(() -> Shard.parse("8/3")).hasMessage("'8/3' is not a valid shard. Write 3/8 for the third of eight shards.");
+        assertThatThrownBy(() -> Shard.parse("8/3"))
+                .hasMessage("'8/3' is not a valid shard. Write 3/8 for the third of eight shards.");
         assertThatThrownBy(() -> Shard.parse("0/8")).hasMessageContaining("not a valid shard");
         assertThatThrownBy(() -> Shard.parse("3 of 8")).hasMessageContaining("'3 of 8'");
     }
