@@ -25,6 +25,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Records a history on several simulated machines and checks it on the test's thread. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 class RecordedHistoryTest {
     /** An in-memory register. A request is "?" to read, or the value to write. */
     public static final class RegisterServer {

@@ -84,7 +84,8 @@ class FaultsTest {
         sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.client("pinger", client -> {
             while (client.faultsAreActive()) {
-                client.attempt(() -> ping("echo", 9, 100));
+                client.attempt(() -> ping("echo", 9, 100)); // keeps a connection open
+                client.attempt(() -> ping("echo"));
             }
         });
         sim.run(Faults.of(PARTITION, RESET)

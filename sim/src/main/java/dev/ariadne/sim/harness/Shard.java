@@ -32,7 +32,8 @@ public record Shard(int index, int count) {
     public static Shard parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a valid shard. Write 3/8 for the third of eight shards.");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid shard. Write 3/8 for the third of eight shards.");
         }
         return new Shard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Cuts a plan that fails down to what the failure needs: operations, faults and knobs are left out, many at a time and then fewer, for
- * as long as what remains still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). What is drawn
- * while a plan runs is keyed, so that leaving one thing out changes little else. A knob that is left out has its usual value.
+ * Shrinks a failing plan by delta debugging: it removes operations, faults and knobs, first many at a time and then fewer, as long as the rest
+ * still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). Random streams are keyed by purpose, so
+ * removing one part changes little else. A removed knob takes its default value.
  *
- * <p>No single thing can be left out of the result, unless the trials were used up.
+ * <p>Unless the trials run out, removing any single part of the result makes the failure disappear.
  */
 public final class Shrinker {
     private static final int THIN = 64;
@@ -32,17 +32,17 @@ public final class Shrinker {
     }
 
     /**
-     * Cuts a plan down.
+     * Shrinks a plan.
      *
-     * @param fails whether a plan fails in the way that matters, which takes a run to find out
-     * @param trialsMax how often it is asked at most
+     * @param fails runs a plan, and returns whether it shows the same failure
+     * @param trialsMax the maximum number of trials
      * @throws IllegalArgumentException if the plan does not fail
      */
     public static Plan shrink(Plan plan, Predicate<Plan> fails, int trialsMax) {
         return shrink(plan, (smaller, next) -> fails.test(smaller), trialsMax);
     }
 
-    /** As the other, with trials that may begin before their answers are needed. */
+    /** Shrinks a plan, with trials that may start before their results are needed. */
     public static Plan shrink(Plan plan, Trials trials, int trialsMax) {
         checkArgument(trials.fails(plan, List.of()), "the plan does not fail");
         Shrinker shrinker = new Shrinker(trials, trialsMax);
@@ -56,8 +56,8 @@ public final class Shrinker {
     }
 
     /**
-     * The plan with some of its operations, and then of its faults, spread over the whole time, if those are enough. Many failures need load,
-     * but none in particular, and runs with little of it are short.
+     * Keeps only an evenly spaced sample of the operations, and then of the faults, if the plan still fails. Many failures need some load but
+     * no particular operation, and runs with little load are short.
      */
     private Plan thinned(Plan plan) {
         return thinned(thinned(plan, Kind.OPERATIONS), Kind.FAULTS);
@@ -75,7 +75,7 @@ public final class Shrinker {
         return plan;
     }
 
-    /** Leaves out every part without which the plan still fails. */
+    /** Removes every part without which the plan still fails. */
     private Plan pass(Plan plan) {
         Attempt attempt = Attempt.first(plan);
         boolean failed = false;
@@ -107,7 +107,7 @@ public final class Shrinker {
         return fails;
     }
 
-    /** What a plan consists of, each a list from which parts can be taken. */
+    /** The lists in a plan from which parts can be removed. */
     private enum Kind {
         OPERATIONS,
         FAULTS,
@@ -161,20 +161,20 @@ public final class Shrinker {
         }
     }
 
-    /** Parts of one kind and size are taken away one after the other. */
+    /** A round tries to remove each part of one kind and size in turn. */
     private record Round(Kind kind, int size) {}
 
     /**
-     * One part to be taken away.
+     * An attempt to remove one part.
      *
-     * @param plan what is left so far
-     * @param rounds of this pass; those before the first are over
-     * @param from where the part begins
+     * @param plan the smallest failing plan so far
+     * @param rounds the remaining rounds of this pass, starting with the current one
+     * @param from the index at which the part begins
      */
     private record Attempt(Plan plan, List<Round> rounds, int from) {
         /**
-         * Operations and faults are cut in turn, by large parts first: whoever has little time gets a plan that is small in both. The earliest
-         * go first, for what a failure needs mostly lies just before it.
+         * Alternates between operations and faults, largest parts first, so that a short time limit still shrinks both. Early parts are tried
+         * first, because the cause of a failure is usually close to it.
          */
         static Attempt first(Plan plan) {
             List<Round> rounds = new ArrayList<>();
