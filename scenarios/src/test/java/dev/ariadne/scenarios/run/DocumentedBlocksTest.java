@@ -76,6 +76,7 @@ class DocumentedBlocksTest {
                     checking.md | mvn test | FuzzTest
                     clusters.md | .ci/examples | .ci/run
                     clusters.md |  | TemplateTest
+                    compatibility.md | .ci/conformance | by hand
                     compatibility.md | .ci/examples | .ci/run
                     compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
