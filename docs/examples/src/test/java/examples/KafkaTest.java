@@ -1,13 +1,11 @@
 package examples;
 
-import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +28,8 @@ class KafkaTest {
             controller.listener.names=CONTROLLER
             listeners=PLAINTEXT://:9092,CONTROLLER://:9093
             log.dirs=/data
+            log.cleaner.dedupe.buffer.size=2097152
+            log.index.size.max.bytes=65536
             default.replication.factor=3
             min.insync.replicas=2
             offsets.topic.num.partitions=1
@@ -50,10 +50,15 @@ class KafkaTest {
             try (var producer = new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer())) {
                 for (int value : values) {
                     client.retry(() -> producer.send(new ProducerRecord<>("topic", value)).get());
+                    if (value == 10) {
+                        kafka.machine(1).kill();
+                    } else if (value == 20) {
+                        kafka.machine(1).start();
+                    }
                 }
             }
         });
-        sim.run(Faults.of(CRASH).on(kafka.machine(1)).during(ofSeconds(5)));
+        sim.run();
 
         assertThat(sim.call(() -> consume(brokers, values.size()))).containsAll(values);
     }
