@@ -154,6 +154,8 @@ class ArchitectureTest {
     static final ArchRule every_package_has_its_place = classes()
             .that()
             .areNotMemberClasses()
+            .and()
+            .haveNameNotMatching("dev\\.ariadne\\.(raft|sim|checker)\\.(Internal|package-info)")
             .should()
             .resideInAnyPackage(LINES.stream()
                     .flatMap(List::stream)

@@ -9,7 +9,9 @@
  * <p>Input is untrusted. Nesting depth and the lengths of words and values are limited, and every error is one line
  * with the position and the cause.
  */
+@Internal
 @NullMarked
 package dev.ariadne.checker.edn;
 
+import dev.ariadne.checker.Internal;
 import org.jspecify.annotations.NullMarked;

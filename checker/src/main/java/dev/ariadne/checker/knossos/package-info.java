@@ -13,7 +13,9 @@
  *   <li>A crashed dequeue without a value takes the first element, and does not make a history invalid.
  * </ul>
  */
+@Internal
 @NullMarked
 package dev.ariadne.checker.knossos;
 
+import dev.ariadne.checker.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -11,7 +11,9 @@
  * <p>The program runs as an ordinary user that owns all files on the disk. Real files of the JDK and the class path,
  * and the virtual {@link dev.ariadne.sim.file.SystemFiles}, belong to root.
  */
+@Internal
 @NullMarked
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

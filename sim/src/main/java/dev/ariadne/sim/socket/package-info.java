@@ -3,7 +3,9 @@
  * dev.ariadne.sim.stack}, for unmodified programs. {@link dev.ariadne.sim.socket.Sockets} holds the descriptors of one
  * process.
  */
+@Internal
 @NullMarked
 package dev.ariadne.sim.socket;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -9,7 +9,9 @@
  * dev.ariadne.sim.thread.Threads} holds the threads of one incarnation of a process, whose host gives them processor
  * time.
  */
+@Internal
 @NullMarked
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

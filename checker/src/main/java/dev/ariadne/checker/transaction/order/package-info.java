@@ -1,5 +1,7 @@
 /** The search for an order of transactions in which each read returns the latest preceding write. */
+@Internal
 @NullMarked
 package dev.ariadne.checker.transaction.order;
 
+import dev.ariadne.checker.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,9 @@
  * Infers dependencies and anomalies from transactions on registers. Reads rarely reveal the order of a key's versions,
  * so deciding whether a level allows some order takes a search.
  */
+@Internal
 @NullMarked
 package dev.ariadne.checker.transaction.register;
 
+import dev.ariadne.checker.Internal;
 import org.jspecify.annotations.NullMarked;

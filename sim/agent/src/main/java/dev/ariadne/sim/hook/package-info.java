@@ -4,7 +4,9 @@
  *
  * <p>Hooks run inside the JDK's most basic code, so they must not use lambdas, dynamic string concatenation or classes that are loaded late.
  */
+@Internal
 @NullMarked
 package dev.ariadne.sim.hook;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;
