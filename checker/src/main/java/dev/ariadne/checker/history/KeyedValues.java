@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Tagged;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Detects and splits values that are pairs {@code [key value]}, Jepsen's notation for independent keys. */
+@Internal
 public final class KeyedValues {
     private KeyedValues() {}
 

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import dev.ariadne.checker.Internal;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a client's values into values that a history can keep and compare with {@code equals}. */
+@Internal
 public final class RecordedValues {
     private RecordedValues() {}
 

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param candidates returns one model per candidate state; if the operations are linearizable from any state, they are
  *     linearizable from one of these
  */
+@Internal
 public record AnyFirst<S>(Model<S> empty, Function<List<Operation>, List<Model<S>>> candidates) implements Model<S> {
     @Override
     public List<Partition> partitions(History history) {

@@ -1,9 +1,11 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** A model of an object that holds at most one value. Every operation reads the value, replaces it, or both. */
+@Internal
 public interface CellModel extends Model<Cell> {
     /** Returns the operation's precondition and effect, which must not depend on the state. */
     Access access(Operation operation);

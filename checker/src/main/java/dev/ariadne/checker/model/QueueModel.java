@@ -1,9 +1,11 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a queue. Every operation adds one element, removes one, or finds the queue empty. */
+@Internal
 public interface QueueModel<S> extends Model<S> {
     /** Returns true for a FIFO queue, and false if elements may leave in any order. */
     boolean ordered();

@@ -1,10 +1,12 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a set, which classifies operations for the fast paths. */
+@Internal
 public interface SetModel<S> extends Model<S> {
     /** Returns the initial elements. */
     Collection<?> elements();

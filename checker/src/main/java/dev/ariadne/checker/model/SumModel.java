@@ -1,10 +1,12 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a counter. Every operation adds to the sum or reads it. */
+@Internal
 public interface SumModel extends Model<BigInteger> {
     /** Describes an operation, independently of the current sum. */
     Term term(Operation operation);

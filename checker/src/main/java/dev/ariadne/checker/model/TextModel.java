@@ -1,9 +1,11 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a string. Every operation reads it, replaces it or appends to it. */
+@Internal
 public interface TextModel extends Model<String> {
     /** Describes an operation, independently of the state. */
     Edit edit(Operation operation);

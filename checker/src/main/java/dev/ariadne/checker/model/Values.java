@@ -1,9 +1,11 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.edn.EdnWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values for reports. */
+@Internal
 public final class Values {
     private Values() {}
 

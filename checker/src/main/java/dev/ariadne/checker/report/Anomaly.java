@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Locale;
  * @param sentence explains which operations show the violation, and how
  * @param named the operations outside the core that the sentence mentions
  */
+@Internal
 public record Anomaly(Kind kind, String sentence, List<Operation> named) {
     public Anomaly {
         sentence = sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1);

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import java.util.LinkedHashMap;
@@ -48,6 +49,7 @@ import java.util.Objects;
  * @param rechecked whether the core was verified by brute force, which is done for small histories
  * @param steps the model steps and events that the search for the core used
  */
+@Internal
 public record Core(
         List<?> elements,
         int since,

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * history that is hard for one is often easy for the other, and trying both costs little more than twice the better
  * one.
  */
+@Internal
 public final class AutoEngine implements Engine {
     /**
      * The minimum budget of the first turn. It grows by {@link #STEPS_EACH} per operation, up to the total divided by

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * depends on itself, a read returns a value although it depends on a write that replaced it, or a read returns nothing
  * although it depends on a write. A vector clock suffices to represent an operation's dependencies.
  */
+@Internal
 public final class CausalRegisters {
     /** The maximum total number of vector clock entries. */
     private static final long CLOCKS_MAX = 200_000_000;

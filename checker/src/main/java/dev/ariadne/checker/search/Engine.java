@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.List;
  * An algorithm that decides linearizability. It is deterministic: the same arguments give the same verdict and step
  * count.
  */
+@Internal
 @FunctionalInterface
 public interface Engine {
     /**

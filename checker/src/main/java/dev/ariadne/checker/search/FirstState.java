@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.AnyFirst;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * history is linearizable, or else the one that explains the longest prefix. A violation from that state is a violation
  * from every state.
  */
+@Internal
 public final class FirstState {
     private FirstState() {}
 

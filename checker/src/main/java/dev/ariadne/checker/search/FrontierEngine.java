@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * configurations, which grows with concurrency and not with the length of the history. For cells it first runs a
  * {@link SinglePathSearch}, which usually finds either an order or the failing completion.
  */
+@Internal
 public final class FrontierEngine implements Engine {
     /** The minimum number of steps that a single-path search may spend on one event. Longer histories get more. */
     private static final int PATIENCE_MIN = 100;

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
@@ -30,6 +31,7 @@ public final class LinearizabilityChecker {
      *
      * @throws IllegalArgumentException if the model does not support one of the operations
      */
+    @Internal
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
         return check(engine, model.partitions(history), limits, 1);
     }
@@ -39,6 +41,7 @@ public final class LinearizabilityChecker {
      *
      * @param engine must be thread-safe, as the engines of this package are
      */
+    @Internal
     public static Verdict check(Engine engine, List<Partition> partitions, Limits limits, int jobs) {
         boolean shown =
                 partitions.size() == 1 && engine.showsAll(partitions.get(0).model());

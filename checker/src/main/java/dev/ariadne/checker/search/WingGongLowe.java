@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
@@ -16,6 +17,7 @@ import java.util.List;
  * <p>The next operation must have been invoked before the first unexplained completion (Wing and Gong 1993). Successful
  * operations are tried first, in order of completion. Indeterminate ones are tried last, because they are optional.
  */
+@Internal
 public final class WingGongLowe implements Engine {
     @Override
     public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
@@ -10,6 +11,7 @@ import java.util.List;
  * about linear time, without a search (for registers, see Gibbons and Korach 1997). It checks other sets element by
  * element, and counters read by read. It rejects all other histories.
  */
+@Internal
 public final class Zones implements Engine {
     private static final String REFUSAL = "the zones engine supports only registers, key-value, append-kv and queues"
             + " whose written values are unique and differ from the initial one, and simple set and counter histories;"

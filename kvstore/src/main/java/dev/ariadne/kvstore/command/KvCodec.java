@@ -16,6 +16,7 @@ import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvOperation.Stale;
 import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -29,6 +30,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes commands, results, requests and replies. */
+@Internal
 public final class KvCodec {
     /** The maximum length of a {@link Sealed} form: one key, two values and their framing. */
     public static final int FORM_BYTES_MAX = KvOperation.KEY_BYTES_MAX + 2 * KvOperation.VALUE_BYTES_MAX + 128;

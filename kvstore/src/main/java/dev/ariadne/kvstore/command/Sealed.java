@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.command;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -10,6 +11,7 @@ import java.util.zip.CRC32C;
  * The envelope of every encoded value, which is called a form. A form consists of a kind byte, a version byte, the
  * contents, and a CRC-32C of all preceding bytes.
  */
+@Internal
 public final class Sealed {
     /** Version 2 added key revisions. */
     private static final byte VERSION = 2;

@@ -19,6 +19,7 @@ import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.command.Result.Change;
 import dev.ariadne.kvstore.machine.Sessions.Session;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The store's state machine, which applies committed log entries. Its {@link KvState} depends only on the entries,
  * never on time or randomness.
  */
+@Internal
 public final class KvMachine {
     /** This field and the next three correspond to the components of {@link KvState}. */
     private long applied;

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.machine;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
@@ -11,6 +12,7 @@ import dev.ariadne.raft.storage.SnapshotFile;
 import java.io.IOException;
 
 /** Initializes a new cluster with the data of an old one. */
+@Internal
 public final class NewCluster {
     /**
      * The gap between the last restored revision and the first new one. Clients may remember revisions and session IDs

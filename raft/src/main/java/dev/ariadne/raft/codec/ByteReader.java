@@ -2,6 +2,7 @@ package dev.ariadne.raft.codec;
 
 import static java.nio.ByteOrder.BIG_ENDIAN;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /** Decodes the values that a {@link ByteWriter} wrote. Malformed input causes only {@link CodecException}. */
+@Internal
 public final class ByteReader {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, BIG_ENDIAN);

@@ -2,11 +2,13 @@ package dev.ariadne.raft.codec;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Encodes values into a growing byte array, for decoding with a {@link ByteReader}. */
+@Internal
 public final class ByteWriter {
     private static final int LENGTH_MAX = Integer.MAX_VALUE - 8;
 

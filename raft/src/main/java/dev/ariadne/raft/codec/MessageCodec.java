@@ -6,6 +6,7 @@ import static dev.ariadne.raft.codec.RecordCodec.readEntryId;
 import static dev.ariadne.raft.codec.RecordCodec.readNodeId;
 import static dev.ariadne.raft.codec.RecordCodec.readSnapshot;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.Campaign;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -100,6 +101,7 @@ public final class MessageCodec {
     }
 
     /** Like {@link #encode(long, Message)}, but appends the frame to {@code out}. */
+    @Internal
     public static void encode(long clusterId, Message message, ByteWriter out) {
         int start = out.length();
         out.int32(MAGIC | VERSION).int32(0).int32(0).int64(clusterId);

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.codec;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes the records that both messages and files contain. The decoder validates its input, so a decoded
  * record always passes the checks in its constructor.
  */
+@Internal
 public final class RecordCodec {
     /** The size of an entry without data: term, index, type and length. */
     static final int ENTRY_BYTES_MIN = 2 * Long.BYTES + Byte.BYTES + Integer.BYTES;

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.base.Strings;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.zip.CRC32C;
  * <p>The file contains one line with a checksum. Its name starts with a dot, so it is not part of the node's
  * {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and a corrupt or missing file is ignored.
  */
+@Internal
 public final class CommittedMark implements Closeable {
     private static final String FILE = ".committed";
     private static final int DIGITS = 20;

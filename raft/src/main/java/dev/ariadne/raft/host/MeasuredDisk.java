@@ -1,5 +1,6 @@
 package dev.ariadne.raft.host;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /** A {@link Disk} decorator that reports the duration of each file sync. */
+@Internal
 public final class MeasuredDisk implements Disk {
     private final Disk disk;
     private final LongConsumer syncNanos;

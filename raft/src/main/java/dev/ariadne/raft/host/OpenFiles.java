@@ -1,12 +1,14 @@
 package dev.ariadne.raft.host;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.ariadne.raft.Internal;
 import java.lang.management.ManagementFactory;
 
 /**
  * Divides this process's limit on open files and sockets. A flood of connections must not exhaust the limit, because a
  * node without a spare file descriptor cannot write its log or even load a class.
  */
+@Internal
 public final class OpenFiles {
     private OpenFiles() {}
 

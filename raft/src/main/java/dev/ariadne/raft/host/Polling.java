@@ -2,6 +2,7 @@ package dev.ariadne.raft.host;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.raft.Internal;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -12,6 +13,7 @@ import java.util.function.LongSupplier;
  * <p>The thread yields between polls. If most waits are long, or other threads need the processor, it sleeps
  * immediately, so an idle or saturated node spends no time on polling. Not thread-safe.
  */
+@Internal
 public final class Polling {
     /** Blocks until work may be available. */
     @FunctionalInterface

@@ -2,6 +2,7 @@ package dev.ariadne.raft.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
@@ -22,6 +23,7 @@ import java.util.zip.CRC32C;
  * starts with a dot, so it is not part of the node's {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and a
  * corrupt or missing file is ignored.
  */
+@Internal
 public final class PromiseNote {
     private static final String FILE = ".promised";
     private static final int SECTOR_BYTES = 512;

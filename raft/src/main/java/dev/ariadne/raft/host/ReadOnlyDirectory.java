@@ -1,5 +1,6 @@
 package dev.ariadne.raft.host;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.DirectoryLock;
 import dev.ariadne.raft.storage.Disk;
 import dev.ariadne.raft.storage.FileErrors;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A read-only {@link Disk} that changes nothing in its directory, not even the lock file. An attempt to write is a
  * programming error.
  */
+@Internal
 public final class ReadOnlyDirectory implements Disk, Closeable {
     private final Path directory;
 

@@ -3,6 +3,7 @@ package dev.ariadne.raft.host;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientPort its client port, or 0 if it serves no clients
  * @param membership the membership as of its last applied entry, which is the last entry of this snapshot
  */
+@Internal
 public record Roster(Identity from, int clientPort, Snapshot membership) {
     /** The whole request: magic and version. */
     static final int QUESTION = 'A' << 24 | 'Q' << 16 | 1;

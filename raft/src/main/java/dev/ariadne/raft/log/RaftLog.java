@@ -2,6 +2,7 @@ package dev.ariadne.raft.log;
 
 import static com.google.common.base.Verify.verify;
 
+import dev.ariadne.raft.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reports that it is durable ({@link #persisted}). A new leader may have replaced the entry in the meantime. The report
  * refers to the entry that was handed out, so it counts only if the term still matches.
  */
+@Internal
 public final class RaftLog {
     private final LogStorage storage;
 

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.membership;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.TreeSet;
  * <p>Every change is idempotent: adding an existing member or removing a non-member has no effect. An outgoing voter
  * remains a member until the joint configuration is left, and cannot become a learner before then.
  */
+@Internal
 public final class Changer {
     /**
      * The result of a membership change.

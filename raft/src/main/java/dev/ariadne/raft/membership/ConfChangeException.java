@@ -1,6 +1,9 @@
 package dev.ariadne.raft.membership;
 
+import dev.ariadne.raft.Internal;
+
 /** Thrown if a membership change is not valid for the current configuration. The one-line messages are etcd's. */
+@Internal
 public final class ConfChangeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -2,6 +2,7 @@ package dev.ariadne.raft.membership;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.raft.Internal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -80,6 +81,7 @@ public record Configuration(
     }
 
     /** The quorum rule of this configuration. */
+    @Internal
     public JointConfig quorum() {
         return new JointConfig(new Majority(voters), new Majority(votersOutgoing));
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.membership;
 
+import dev.ariadne.raft.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * @param incoming the new voters
  * @param outgoing the previous voters; empty unless the configuration is joint
  */
+@Internal
 public record JointConfig(Majority incoming, Majority outgoing) {
     /** Returns the voters of both halves, in ascending order. */
     public List<NodeId> voters() {

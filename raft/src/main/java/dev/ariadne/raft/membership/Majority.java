@@ -1,5 +1,6 @@
 package dev.ariadne.raft.membership;
 
+import dev.ariadne.raft.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.ToLongFunction;
  * @param voters the voters, without duplicates; empty only for the outgoing half of a {@link JointConfig} that is not
  *     joint
  */
+@Internal
 public record Majority(List<NodeId> voters) {
     public Majority {
         voters = List.copyOf(voters);

@@ -1,6 +1,9 @@
 package dev.ariadne.raft.membership;
 
+import dev.ariadne.raft.Internal;
+
 /** The outcome of an election, given the votes received so far. */
+@Internal
 public enum VoteResult {
     PENDING,
     LOST,

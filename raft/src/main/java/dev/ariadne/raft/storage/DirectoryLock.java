@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.ariadne.raft.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * locked directories are therefore tracked in a set, and the lock file of a directory in that set is never opened
  * again.
  */
+@Internal
 public final class DirectoryLock implements Closeable {
     private static final String FILE = ".lock";
 

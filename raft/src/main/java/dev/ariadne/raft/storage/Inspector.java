@@ -1,5 +1,6 @@
 package dev.ariadne.raft.storage;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Inspects the same disk repeatedly, with the same results as {@link Recovered#inspect}. Each inspection reads the
  * bytes again, but decodes only the data that has changed.
  */
+@Internal
 public final class Inspector {
     /** The result of the previous inspection; null if the next one must start from scratch. */
     private @Nullable Replay replay;

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.storage;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.RecordCodec;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lists the frames of a write-ahead log, for diagnostic tools. It only reads, and continues after corruption where it
  * can. Use {@link Recovered} to determine whether a log is usable.
  */
+@Internal
 public final class LogFrames {
     private LogFrames() {}
 

@@ -2,6 +2,7 @@ package dev.ariadne.raft.storage;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
@@ -20,6 +21,7 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot file that is open for reading, either as pieces for a state machine or as raw bytes for a follower. */
+@Internal
 public final class SnapshotFile implements Closeable {
 
     private final String name;

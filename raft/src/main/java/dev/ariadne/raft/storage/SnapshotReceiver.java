@@ -3,6 +3,7 @@ package dev.ariadne.raft.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.storage.Disk.DiskFile;
@@ -15,6 +16,7 @@ import java.io.IOException;
  * <p>After a {@link DiskFullException}, the caller may abort or retry the installation. After any exception other than
  * that or {@link CorruptException}, nothing may be retried and the node must stop.
  */
+@Internal
 public final class SnapshotReceiver {
     private final Disk disk;
     private final long clusterId;

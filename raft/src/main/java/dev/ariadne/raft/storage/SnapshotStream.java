@@ -1,5 +1,6 @@
 package dev.ariadne.raft.storage;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
@@ -9,6 +10,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /** Produces the bytes of a snapshot file frame by frame, for callers that store a snapshot elsewhere. */
+@Internal
 public final class SnapshotStream implements Iterator<Bytes> {
     private final long clusterId;
     private final Snapshot snapshot;

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.storage;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
@@ -15,6 +16,7 @@ import java.io.IOException;
  * <p>After a {@link DiskFullException}, the caller can only abort. After any other exception, nothing may be retried
  * and the node must stop.
  */
+@Internal
 public final class SnapshotWriter {
     private final Disk disk;
     private final String name;

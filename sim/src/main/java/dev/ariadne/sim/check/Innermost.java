@@ -1,8 +1,10 @@
 package dev.ariadne.sim.check;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.Internal;
 
 /** Adds the root cause of an exception to a message. */
+@Internal
 public final class Innermost {
     private Innermost() {}
 

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import dev.ariadne.sim.Internal;
+
 /**
  * The metadata of a file, directory or symbolic link.
  *
@@ -7,6 +9,7 @@ package dev.ariadne.sim.disk;
  * @param size in bytes; for a symbolic link, the length of its target
  * @param links the number of names; always one for a directory
  */
+@Internal
 public record Attributes(Kind kind, long id, long size, int links, Stamps stamps) {
     /** The type of a node. */
     public enum Kind {

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.disk;
 
+import dev.ariadne.sim.Internal;
+
 /** Is notified of changes in one directory, like an inotify watch. */
+@Internal
 public interface DirectoryListener {
     void created(String name);
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -107,6 +108,7 @@ public final class DiskFile implements Closeable {
     }
 
     /** Keeps memory coherent with this file from now on, or stops doing so if it is null. */
+    @Internal
     public void share(@Nullable SharedMemory memory) throws IOException {
         file().memory = memory;
     }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.disk;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.PathWalk.Place;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * POSIX operations on all directories of a {@link SimDisk}, with the exceptions of {@code java.nio.file}. Each method
  * is one disk call. A path may be relative to the working directory.
  */
+@Internal
 public final class FileTree {
     /** The size that the disk reports. */
     public static final long BYTES = 1L << 40;

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.disk;
 
+import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
 
 /** Memory that shows a mapped file. It has the bytes of the file, except where a program has stored bytes that are not yet collected. */
+@Internal
 public interface SharedMemory {
     /** Copies a range of the file into memory, because the file has changed there. */
     void refresh(long from, long to);

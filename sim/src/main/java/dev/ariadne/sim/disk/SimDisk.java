@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Mixer;
@@ -92,6 +93,7 @@ public final class SimDisk {
     }
 
     /** Hands the disk to a new incarnation. Files opened before are no longer usable. */
+    @Internal
     public void attach(Cursor cursor, Draws latency) {
         clock.attach(cursor, latency);
         calls.nextIncarnation();
@@ -124,6 +126,7 @@ public final class SimDisk {
     }
 
     /** Returns a view of all directories with the given working directory. */
+    @Internal
     public FileTree tree(String workingDirectory) {
         return new FileTree(calls, transfers, workingDirectory);
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param first the next line of the first run, or null if that run ends there
  * @param second the next line of the second run, or null if that run ends there
  */
+@Internal
 public record Divergence(
         List<Line> common, @Nullable Line first, @Nullable Line second) {
     public Divergence {

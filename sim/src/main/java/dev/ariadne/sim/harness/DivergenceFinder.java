@@ -1,10 +1,12 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the point at which two runs of a seed begin to differ, by repeating both runs with a part of their traces turned on. */
+@Internal
 public final class DivergenceFinder {
     /** The number of records before the suspected range that are traced as context. */
     private static final int CONTEXT = 16;

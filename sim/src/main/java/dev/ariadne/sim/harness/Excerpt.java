@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A range of a run's trace, with the stack that recorded each line. */
+@Internal
 public record Excerpt(Fingerprint whole, List<Line> lines) {
     /** Packages whose frames can differ between two identical runs. */
     private static final List<String> SCHEDULER = List.of("dev.ariadne.sim.thread.", "dev.ariadne.sim.hook.");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param records the number of records in the trace
  * @param checkpoints the hash of the trace after each multiple of {@link #EVERY} records
  */
+@Internal
 public record Fingerprint(long seed, long hash, long records, List<Long> checkpoints) {
     /** The number of records between two checkpoints. It is small enough to capture a stack for each record. */
     public static final int EVERY = 1_024;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.util.concurrent.Futures;
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Trials;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 
 /** Runs the requested plan, and on other threads the plans that the shrinker is likely to request next. */
+@Internal
 public final class ParallelTrials implements Trials, AutoCloseable {
     private final Predicate<Plan> fails;
     private final int aheadMax;

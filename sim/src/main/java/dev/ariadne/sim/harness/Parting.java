@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what a {@link DivergenceFinder} finds in full, with the simulator's own stack frames. */
+@Internal
 public final class Parting {
     private static final int ATTEMPTS = 12;
     private static final int CONTEXT_SHOWN = 10;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
  * @param index from 1 to {@code count}
  * @param count the number of shards
  */
+@Internal
 public record Shard(int index, int count) {
     /** The whole batch. */
     public static final Shard ALL = new Shard(1, 1);

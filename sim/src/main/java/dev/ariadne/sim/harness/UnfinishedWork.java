@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.machine.CodeProgress;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Reports work that a test method leaves behind, so that assertions which never ran do not count as passed. */
+@Internal
 public final class UnfinishedWork {
     /** Enough for code that never waits. */
     private static final Duration GRACE = Duration.ofMillis(1);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.Internal;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.junit.platform.commons.JUnitException;
@@ -14,6 +15,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  * Rejects {@link SimTest} and {@link OnMachine} on tests of engines other than Jupiter, such as JUnit 4 and jqwik. Those engines would ignore
  * the annotation and run the test unsimulated. The JUnit launcher finds this filter as a service; tests do not use it directly.
  */
+@Internal
 public final class OtherEngineFilter implements PostDiscoveryFilter {
     /** Called by the service loader. */
     public OtherEngineFilter() {}

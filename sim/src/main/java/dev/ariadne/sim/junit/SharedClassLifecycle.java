@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.Internal;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * Skips static {@code @BeforeAll} and {@code @AfterAll} methods in runs that share their classes with JUnit, which calls those methods once.
  * This class is not for users. It is public only because JUnit loads it as a service.
  */
+@Internal
 public final class SharedClassLifecycle implements InvocationInterceptor {
     /** Creates the extension. */
     public SharedClassLifecycle() {}

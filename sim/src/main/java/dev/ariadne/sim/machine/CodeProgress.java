@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.Arrays;
@@ -7,6 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects how far the code given to {@link Machine#run} has come. Call these methods only while the simulation is not running. */
+@Internal
 public final class CodeProgress {
     /** The JDK methods in which a server waits for clients. */
     private static final Set<String> SERVING = Set.of("accept", "select", "receive");

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.Internal;
+
 /** Ends a run because of a failure on a thread of a machine. That failure is the cause of this exception. */
+@Internal
 public final class MachineFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.network.SimNetwork;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of one run, and their shared state. */
+@Internal
 public final class Machines {
     static {
         Agent.install(); // must precede the loading of any class that refers to the hooks

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.MachineHooks;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the test harness access to the servers and clients on machines. This class is internal. */
+@Internal
 public final class Services {
     private static final int LOG_LINES = 5;
     private static final int LOG_LINE_CHARS_MAX = 200;

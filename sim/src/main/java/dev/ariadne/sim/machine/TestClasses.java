@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.hook.TestThreads;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The classes of a test, loaded for one run so that machines can execute the test's code. Like any program, that code uses the machine's clock
  * and has fresh static state in each run.
  */
+@Internal
 public final class TestClasses implements AutoCloseable {
     private static final String MACHINE = "dev/ariadne/sim/machine/Machine";
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault.Direction;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each kind has its own random stream, so permitting another kind does not change the others.
  */
+@Internal
 public final class FaultMix {
     /** Kinds that need two nodes. */
     private static final List<FaultKind> NEED_TWO = List.of(

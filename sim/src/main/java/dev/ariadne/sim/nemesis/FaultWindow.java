@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.process.SimProcess;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The plan records each fault with its absolute time. A replay hands the faults to the nemesis at the same moments as the original run.
  */
+@Internal
 public final class FaultWindow {
     /** The first request that triggers a fault is among the first 2^n, for a random n below this number. */
     private static final int FIRST_REQUEST_OCTAVES = 7;

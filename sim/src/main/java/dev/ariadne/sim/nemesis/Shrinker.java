@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskModel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
  *
  * <p>Unless the trials run out, removing any single part of the result makes the failure disappear.
  */
+@Internal
 public final class Shrinker {
     private static final int THIN = 64;
 

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.nemesis;
 
+import dev.ariadne.sim.Internal;
 import java.util.List;
 
 /** Runs plans to find out whether they still show the failure that is being shrunk. */
+@Internal
 @FunctionalInterface
 public interface Trials {
     /**

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.process;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
 
 /** Extends {@link Host} for programs that have their own threads. The threads run on the event loop, one time slice at a time. */
+@Internal
 public interface ThreadedHost extends Host {
     /** Returns the global simulated time, which clock faults do not affect. */
     long worldNow();

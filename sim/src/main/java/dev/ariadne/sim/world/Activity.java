@@ -1,5 +1,7 @@
 package dev.ariadne.sim.world;
 
+import dev.ariadne.sim.Internal;
+
 /**
  * One action or event of the program on a machine, such as a file write or a timeout. A {@link Chronicle} keeps
  * activities in addition to the simulator's {@link Event}s. They are not part of the run's hash.
@@ -14,6 +16,7 @@ package dev.ariadne.sim.world;
  * @param bytes the length of the data
  * @param text a short printable excerpt of the data, or other text that the {@link Kind} names
  */
+@Internal
 public record Activity(
         int number,
         long time,

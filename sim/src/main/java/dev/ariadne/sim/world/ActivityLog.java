@@ -1,8 +1,10 @@
 package dev.ariadne.sim.world;
 
+import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
 
 /** Records the {@link Activity activities} of one process, with the calling thread as their origin. */
+@Internal
 public interface ActivityLog {
     /** Records nothing. */
     ActivityLog OFF = new ActivityLog() {

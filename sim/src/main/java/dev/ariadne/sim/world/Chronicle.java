@@ -3,6 +3,7 @@ package dev.ariadne.sim.world;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A step of the world continues from the step that scheduled it. Within a step, an event is caused by the step's beginning (an arrival
  * or a timer), or by a later change of state of the same process.
  */
+@Internal
 public final class Chronicle {
     /** The kinds of events that change the state of a process. */
     private static final ImmutableSet<String> CHANGES = ImmutableSet.of(

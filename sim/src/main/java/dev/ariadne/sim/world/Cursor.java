@@ -2,6 +2,7 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Verify.verify;
 
+import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  * <p>The job's effects reach the {@link Trace} as one digest when the world's clock catches up. Until then a crash may
  * still undo them, and the order in which jobs really execute must not affect the trace.
  */
+@Internal
 public final class Cursor {
     private final List<Line> lines = new ArrayList<>();
     private boolean running;

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.world;
 
 import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.Internal;
 
 /**
  * An event of a run, with its cause.
@@ -12,6 +13,7 @@ import com.google.common.collect.ImmutableSet;
  * @param subject the process that acted
  * @param object the process that was affected, or the subject again
  */
+@Internal
 public record Event(int number, int cause, long time, String kind, long subject, long object, String text) {
     /** The kinds of events that concern a message. */
     private static final ImmutableSet<String> OF_MESSAGES =

@@ -3,10 +3,12 @@ package dev.ariadne.sim.world;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.Internal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A priority queue of actions, ordered by time, then lane, then insertion. It is a 4-ary heap with primitive keys. */
+@Internal
 public final class EventQueue {
     /** The exclusive upper bound of lane numbers, which start at zero. */
     public static final int LANES_MAX = 1 << 20;

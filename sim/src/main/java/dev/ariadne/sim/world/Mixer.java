@@ -1,10 +1,12 @@
 package dev.ariadne.sim.world;
 
+import dev.ariadne.sim.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /** 64-bit hash functions for random streams and trace hashes. The results are the same on every JVM. */
+@Internal
 public final class Mixer {
     /** 2^64 divided by the golden ratio: an odd number whose multiples are evenly spread. */
     static final long GOLDEN = 0x9E3779B97F4A7C15L;

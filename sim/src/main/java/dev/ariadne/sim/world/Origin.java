@@ -1,5 +1,6 @@
 package dev.ariadne.sim.world;
 
+import dev.ariadne.sim.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     an event loop that writes a queued message
  * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
  */
+@Internal
 public record Origin(
         String thread,
         List<StackTraceElement> frames,

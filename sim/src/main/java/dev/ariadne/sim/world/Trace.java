@@ -2,6 +2,7 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -51,11 +52,13 @@ public final class Trace {
     }
 
     /** Creates a trace that also keeps its events and activities in a chronicle. */
+    @Internal
     public Trace(Chronicle chronicle) {
         this(null, chronicle, 0, Long.MAX_VALUE, 0, false);
     }
 
     /** Creates a trace with both a sink and a chronicle. */
+    @Internal
     public Trace(Consumer<String> sink, Chronicle chronicle) {
         this(sink, chronicle, 0, Long.MAX_VALUE, 0, false);
     }
@@ -166,6 +169,7 @@ public final class Trace {
     }
 
     /** Passes each later event of the chronicle to a watcher, which may add activities. Has no effect without a chronicle. */
+    @Internal
     public void watch(Consumer<Event> watcher) {
         if (chronicle != null) {
             chronicle.watch(watcher);
@@ -173,6 +177,7 @@ public final class Trace {
     }
 
     /** Adds an activity to the chronicle, if there is one, without changing the hash. See {@link Activity} for the parameters. */
+    @Internal
     public void add(
             long time,
             int machine,

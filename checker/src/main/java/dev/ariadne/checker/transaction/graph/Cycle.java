@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import java.util.List;
 
 /**
@@ -8,6 +9,7 @@ import java.util.List;
  * @param transactions the transactions' numbers, starting with the one that was invoked first
  * @param dependencies the dependency from each transaction to the next
  */
+@Internal
 public record Cycle(List<Integer> transactions, List<Dependency> dependencies) {
     public Cycle {
         transactions = List.copyOf(transactions);

@@ -1,8 +1,10 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import java.util.List;
 
 /** The classes of cycles that isolation levels forbid, worst first, defined by their dependencies (Adya 1999). */
+@Internal
 public enum CycleClass {
     /** Only ww edges. */
     G0,

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,6 +13,7 @@ import java.util.Set;
  * Finds the shortest cycle of each class in each component, worst class first. It skips a class that is implied by one
  * already found in the same component.
  */
+@Internal
 public final class CycleFinder {
     /** The maximum number of edges to examine for each class in a component. */
     private static final long STEPS_MAX = 20_000_000;

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The dependency graph of a history, with queries for its cycles and for the levels that they violate. */
+@Internal
 public final class Dependencies {
     private final Graph graph;
     private final Map<Time, List<int[]>> components = new EnumMap<>(Time.class);

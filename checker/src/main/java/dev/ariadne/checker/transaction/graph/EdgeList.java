@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.Ints;
 
 /**
@@ -8,6 +9,7 @@ import dev.ariadne.checker.transaction.history.Ints;
  * <p>The nodes are the transactions of a scope, numbered from 0, followed by junctions. If each of many transactions
  * precedes each of many others for the same reason, a junction between them avoids a quadratic number of edges.
  */
+@Internal
 public final class EdgeList {
     static final int KIND_BITS = 2;
 

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
@@ -8,6 +9,7 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
  * <p>Real time needs no explicit edges. Transactions are numbered in order of invocation, so those invoked after a
  * given completion are all transactions from some number on.
  */
+@Internal
 public final class Graph {
     /** The time edges that the graph includes. */
     public enum Time {

@@ -1,9 +1,11 @@
 package dev.ariadne.checker.transaction.graph;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import org.jspecify.annotations.Nullable;
 
 /** The subset of a history's transactions that a graph covers, renumbered from 0 in the same order. */
+@Internal
 public final class Scope {
     private final TransactionHistory history;
     private final int size;

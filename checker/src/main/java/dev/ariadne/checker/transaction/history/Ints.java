@@ -1,8 +1,10 @@
 package dev.ariadne.checker.transaction.history;
 
+import dev.ariadne.checker.Internal;
 import java.util.Arrays;
 
 /** A growable list of ints. */
+@Internal
 public final class Ints {
     private int[] values;
     private int size;

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Dependencies;
 import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
@@ -7,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that can be inferred from a history of transactions on one kind of object. */
+@Internal
 public interface Inference {
     /** Returns the anomalies that need no cycle. */
     List<Occurrence> anomalies();

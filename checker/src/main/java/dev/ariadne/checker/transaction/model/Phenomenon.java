@@ -18,6 +18,7 @@ import static dev.ariadne.checker.transaction.model.ConsistencyModel.STRONG_SNAP
 import static dev.ariadne.checker.transaction.model.ConsistencyModel.UPDATE_ATOMIC;
 
 import com.google.common.collect.ImmutableList;
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
@@ -96,6 +97,7 @@ public enum Phenomenon {
     }
 
     /** Returns the anomaly for a class of cycle and a kind of time. */
+    @Internal
     public static Phenomenon of(CycleClass kind, Time time) {
         String name = switch (kind) {
             case G0 -> "G0";
@@ -108,6 +110,7 @@ public enum Phenomenon {
     }
 
     /** Returns the anomaly that a cycle shows. */
+    @Internal
     public static Phenomenon of(Cycle cycle) {
         return of(cycle.kind(), cycle.time());
     }

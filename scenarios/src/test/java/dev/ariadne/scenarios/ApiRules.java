@@ -1,0 +1,88 @@
+package dev.ariadne.scenarios;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.core.domain.properties.HasAnnotations;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the places where the boundary between the API and the implementation is undeclared or inconsistent. */
+final class ApiRules {
+    private ApiRules() {}
+
+    /** Returns the names of the public top-level types that are not internal. */
+    static SortedSet<String> unmarkedTypes(Collection<JavaClass> types) {
+        SortedSet<String> names = new TreeSet<>();
+        types.stream()
+                .filter(type -> type.isTopLevelClass() && isApi(type))
+                .forEach(type -> names.add(type.getName()));
+        return names;
+    }
+
+    /** Returns one line for each internal type in the signature of an API type or member. */
+    static SortedSet<String> leaks(Collection<JavaClass> types) {
+        SortedSet<String> leaks = new TreeSet<>();
+        for (JavaClass type : types) {
+            if (!isApi(type)) {
+                continue;
+            }
+            List<JavaType> header = new ArrayList<>(type.getInterfaces());
+            type.getSuperclass().ifPresent(header::add);
+            header.addAll(type.getTypeParameters());
+            Stream<JavaClass> used = header.stream().flatMap(part -> part.getAllInvolvedRawTypes().stream());
+            report(type.getName(), used, leaks);
+            for (JavaMember member : type.getMembers()) {
+                if (isAccessible(member) && !isMarked(member)) {
+                    report(member.getFullName(), signature(member).stream(), leaks);
+                }
+            }
+        }
+        return leaks;
+    }
+
+    private static Collection<JavaClass> signature(JavaMember member) {
+        List<JavaClass> types = new ArrayList<>(member.getAllInvolvedRawTypes());
+        if (member instanceof JavaCodeUnit code) {
+            types.addAll(code.getExceptionTypes());
+        }
+        return types;
+    }
+
+    private static void report(String element, Stream<JavaClass> used, Set<String> leaks) {
+        used.map(JavaClass::getBaseComponentType)
+                .filter(ApiRules::isInternal)
+                .forEach(type -> leaks.add(element + " exposes " + type.getName()));
+    }
+
+    private static boolean isApi(JavaClass type) {
+        return isAccessible(type)
+                && !isInternal(type)
+                && type.getEnclosingClass().map(ApiRules::isApi).orElse(true);
+    }
+
+    private static boolean isAccessible(HasModifiers element) {
+        Set<JavaModifier> modifiers = element.getModifiers();
+        return (modifiers.contains(JavaModifier.PUBLIC) || modifiers.contains(JavaModifier.PROTECTED))
+                && !modifiers.contains(JavaModifier.SYNTHETIC);
+    }
+
+    private static boolean isInternal(JavaClass type) {
+        return isMarked(type)
+                || isMarked(type.getPackage())
+                || type.getEnclosingClass().map(ApiRules::isInternal).orElse(false);
+    }
+
+    private static boolean isMarked(HasAnnotations<?> element) {
+        return element.getAnnotations().stream()
+                .anyMatch(annotation -> annotation.getRawType().getName().matches("dev\\.ariadne\\.\\w+\\.Internal"));
+    }
+}
