@@ -95,7 +95,7 @@
       </resource>
       <resource>
         <directory>../template</directory>
-        <targetPath>dev/ariadne/scenarios/run/template</targetPath>
+        <targetPath>dev/ariadne/scenarios/cli/template</targetPath>
         <includes>
           <include>pom.xml</include>
           <include>*.gradle.kts</include>

@@ -38,13 +38,13 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The shape of the house: which module and package may know which, and what simulated code must not touch. */
+/** Checks the allowed dependencies between modules and packages, and the APIs that simulated code must not use. */
 @AnalyzeClasses(
         packages = "dev.ariadne",
         importOptions = {DoNotIncludeTests.class, OwnMainClasses.class})
 class ArchitectureTest {
-    /** Packages of each module, each of which may use those before it alone. */
-    private static final List<List<String>> LINES = List.of(
+    /** The packages of each module. A package may depend only on those listed before it. */
+    private static final List<List<String>> LAYERS = List.of(
             List.of("raft.membership", "raft.log", "raft.core", "raft.codec", "raft.storage", "raft.node", "raft.host"),
             List.of("kvstore.command", "kvstore.machine", "kvstore.server", "kvstore.client", "kvstore.host"),
             List.of(
@@ -90,11 +90,24 @@ class ArchitectureTest {
                     "scenarios.embedded",
                     "scenarios.zookeeper",
                     "scenarios.live",
-                    "scenarios.run"));
+                    "scenarios.run",
+                    "scenarios.cli.support",
+                    "scenarios.cli.check",
+                    "scenarios.determinism",
+                    "scenarios.planted",
+                    "scenarios.cli.fuzz",
+                    "scenarios.bench",
+                    "scenarios.cli"));
+
+    /** Matches the deprecated classes that keep a former name working. They may depend on later packages. */
+    private static final DescribedPredicate<JavaClass> FORWARDER = describe(
+            "are deprecated forwarders",
+            (JavaClass type) -> type.getPackageName().startsWith("dev.ariadne.scenarios.")
+                    && type.getEnclosingClass().orElse(type).isAnnotatedWith(Deprecated.class));
 
     private static final String KNOSSOS = "dev.ariadne.checker.knossos";
 
-    /** What has a thread, a socket, a real disk or a user. */
+    /** The packages that use real threads, sockets, disks or a terminal. */
     private static final String[] REAL_WORLD = {
         "dev.ariadne.raft.host..",
         "dev.ariadne.kvstore.host..",
@@ -105,41 +118,46 @@ class ArchitectureTest {
         "dev.ariadne.sim.machine..",
         "dev.ariadne.sim.junit..",
         "dev.ariadne.scenarios.live..",
-        "dev.ariadne.scenarios.run.."
+        "dev.ariadne.scenarios.run..",
+        "dev.ariadne.scenarios.cli..",
+        "dev.ariadne.scenarios.determinism..",
+        "dev.ariadne.scenarios.planted..",
+        "dev.ariadne.scenarios.bench.."
     };
 
     @ArchTest
     static final ArchRule no_package_is_part_of_a_cycle =
             slices().assignedFrom(packages()).should().beFreeOfCycles();
 
-    /** By package; types of a namespace of Clojure are in one of their own, which its functions, beside it, use and are used by. */
+    /** Assigns one slice to each package. The Clojure port is a single slice, because Clojure compiles the types of a namespace into a subpackage. */
     private static SliceAssignment packages() {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 String name = type.getPackageName();
-                return SliceIdentifier.of(name.startsWith(KNOSSOS) ? KNOSSOS : name);
+                return FORWARDER.test(type) ? SliceIdentifier.ignore() : SliceIdentifier.of(name.startsWith(KNOSSOS) ? KNOSSOS : name);
             }
 
             @Override
             public String getDescription() {
-                return "packages, the port in Clojure being one";
+                return "packages, with the Clojure port as one package";
             }
         };
     }
 
     @ArchTest
-    static void packages_use_only_what_stands_before_them(JavaClasses all) {
-        for (List<String> line : LINES) {
-            for (int i = 0; i < line.size(); i++) {
+    static void packages_depend_only_on_earlier_packages(JavaClasses all) {
+        for (List<String> module : LAYERS) {
+            for (int i = 0; i < module.size(); i++) {
                 List<String> after = new ArrayList<>();
-                for (String later : line.subList(i + 1, line.size())) {
-                    after.add("dev.ariadne." + later + "..");
+                for (String later : module.subList(i + 1, module.size())) {
+                    after.add(pattern(later));
                 }
                 if (!after.isEmpty()) {
                     noClasses()
                             .that()
-                            .resideInAPackage("dev.ariadne." + line.get(i) + "..")
+                            .resideInAPackage(pattern(module.get(i)))
+                            .and(not(FORWARDER))
                             .should()
                             .dependOnClassesThat()
                             .resideInAnyPackage(after.toArray(String[]::new))
@@ -151,20 +169,29 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule every_package_has_its_place = classes()
+    static final ArchRule every_package_is_listed = classes()
             .that()
             .areNotMemberClasses()
             .and()
             .haveNameNotMatching("dev\\.ariadne\\.(raft|sim|checker)\\.(Internal|package-info)")
             .should()
-            .resideInAnyPackage(LINES.stream()
+            .resideInAnyPackage(LAYERS.stream()
                     .flatMap(List::stream)
-                    .map(name -> "dev.ariadne." + name)
-                    .map(name -> name.equals(KNOSSOS) ? name + ".." : name)
+                    .map(ArchitectureTest::pattern)
                     .toArray(String[]::new));
 
+    /** Returns the pattern of a listed package. Only the Clojure port includes its subpackages. */
+    private static String pattern(String listed) {
+        String name = "dev.ariadne." + listed;
+        return name.equals(KNOSSOS) ? name + ".." : name;
+    }
+
     @ArchTest
-    static final ArchRule network_and_disk_are_siblings = noClasses()
+    static final ArchRule no_class_uses_a_forwarder =
+            noClasses().that(not(FORWARDER)).should().dependOnClassesThat(FORWARDER);
+
+    @ArchTest
+    static final ArchRule disk_does_not_depend_on_network = noClasses()
             .that()
             .resideInAPackage("dev.ariadne.sim.disk..")
             .should()
@@ -172,27 +199,27 @@ class ArchitectureTest {
             .resideInAPackage("dev.ariadne.sim.network..");
 
     @ArchTest
-    static final ArchRule one_package_needs_junit = noClasses()
+    static final ArchRule only_the_junit_package_depends_on_junit = noClasses()
             .that()
             .resideOutsideOfPackage("dev.ariadne.sim.junit..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.run\\.TourRunner.*")
+            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.cli\\.TourRunner.*")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.junit..", "org.opentest4j..");
 
     @ArchTest
-    static final ArchRule netty_serves_clients_and_measures_that = noClasses()
+    static final ArchRule only_the_http_server_and_the_load_generator_use_netty = noClasses()
             .that()
             .resideOutsideOfPackage("dev.ariadne.kvstore.host..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.live\\.LoadGenerator.*")
+            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.bench\\.LoadGenerator.*")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
 
     @ArchTest
-    static final ArchRule hosts_alone_log_and_count = noClasses()
+    static final ArchRule only_host_packages_use_logging_and_metrics = noClasses()
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.raft.host..")
             .and()
@@ -203,20 +230,20 @@ class ArchitectureTest {
             .resideInAnyPackage("org.slf4j..", "io.prometheus..", "java.util.logging..");
 
     @ArchTest
-    static void islands_know_nobody(JavaClasses all) {
-        for (String island : List.of("raft", "sim", "checker")) {
+    static void libraries_do_not_depend_on_each_other(JavaClasses all) {
+        for (String library : List.of("raft", "sim", "checker")) {
             noClasses()
                     .that()
-                    .resideInAPackage("dev.ariadne." + island + "..")
+                    .resideInAPackage("dev.ariadne." + library + "..")
                     .should()
                     .dependOnClassesThat(resideInAPackage("dev.ariadne..")
-                            .and(not(resideInAPackage("dev.ariadne." + island + ".."))))
+                            .and(not(resideInAPackage("dev.ariadne." + library + ".."))))
                     .check(all);
         }
     }
 
     @ArchTest
-    static final ArchRule the_application_knows_raft_alone = noClasses()
+    static final ArchRule the_store_depends_only_on_raft = noClasses()
             .that()
             .resideInAPackage("dev.ariadne.kvstore..")
             .should()
@@ -224,7 +251,7 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.ariadne.sim..", "dev.ariadne.checker..", "dev.ariadne.scenarios..");
 
     @ArchTest
-    static final ArchRule the_core_is_pure = noClasses()
+    static final ArchRule the_raft_core_uses_no_io_or_concurrency = noClasses()
             .that()
             .resideInAnyPackage("dev.ariadne.raft.membership..", "dev.ariadne.raft.log..", "dev.ariadne.raft.core..")
             .should()
@@ -245,7 +272,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void simulated_code_touches_neither_clock_nor_chance_nor_threads(JavaClasses all) {
+    static void simulated_code_uses_no_real_clock_randomness_or_threads(JavaClasses all) {
         noSimulatedExceptBlockingFiles()
                 .callMethodWhere(target(nameMatching("currentTimeMillis|nanoTime|identityHashCode|getenv"))
                         .and(target(owner(describe("System", (JavaClass c) -> c.isEquivalentTo(System.class))))))
@@ -265,7 +292,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void simulated_code_iterates_in_an_order_that_the_language_fixes(JavaClasses all) {
+    static void simulated_code_iterates_in_a_specified_order(JavaClasses all) {
         noSimulated()
                 .callConstructorWhere(target(owner(describe(
                         "HashMap, HashSet or IdentityHashMap",
@@ -287,7 +314,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void no_static_field_has_a_state(JavaClasses all) {
+    static void static_fields_of_simulated_code_are_final(JavaClasses all) {
         fields().that()
                 .areStatic()
                 .and()
@@ -302,7 +329,7 @@ class ArchitectureTest {
                 .and(not(resideInAnyPackage(REAL_WORLD)))
                 .and(not(resideInAPackage("dev.ariadne.checker..")))
                 .and(describe(
-                        "does not run many worlds at a time",
+                        "does not run seeds in parallel",
                         (JavaClass c) -> !c.getName()
                                 .matches("dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|FairClock|ParallelTrials)")))
                 .and(describe(

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param first the initial number of members, which have the IDs 1 to {@code first}
  * @param places the addresses and state of each node, in ID order
  */
-record ClusterFile(int first, List<Place> places) {
+public record ClusterFile(int first, List<Place> places) {
     /** A node's membership state. */
     enum State {
         /** An initial member that still has its original disk. */
@@ -35,7 +35,7 @@ record ClusterFile(int first, List<Place> places) {
     }
 
     /** A node's peer address, client address and membership state. */
-    record Place(Address peers, Address clients, State state) {}
+    public record Place(Address peers, Address clients, State state) {}
 
     /** The maximum initial size. This limit and {@link #SPARES} match those of the simulation. */
     static final int FIRST_MAX = 7;
@@ -57,7 +57,7 @@ record ClusterFile(int first, List<Place> places) {
 
     private static final int PORT_MAX = 32_000;
 
-    ClusterFile {
+    public ClusterFile {
         places = List.copyOf(places);
     }
 
@@ -67,7 +67,7 @@ record ClusterFile(int first, List<Place> places) {
      * @param named whether nodes address each other by host name, so that each node can resolve its peers differently
      * @throws IllegalArgumentException if the directory holds a cluster with a different initial size
      */
-    static ClusterFile readOrCreate(Path directory, int nodes, boolean named, RandomGenerator random)
+    public static ClusterFile readOrCreate(Path directory, int nodes, boolean named, RandomGenerator random)
             throws IOException {
         checkArgument(
                 nodes >= 1 && nodes <= FIRST_MAX,

@@ -106,7 +106,7 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Returns a node's data directory. */
-    Path data(int id) {
+    public Path data(int id) {
         return directory.resolve("node-" + id);
     }
 
@@ -201,7 +201,7 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Returns the process IDs of the running nodes. */
-    List<Long> pids() {
+    public List<Long> pids() {
         synchronized (processes) {
             return processes.values().stream()
                     .filter(Process::isAlive)
@@ -211,7 +211,7 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Returns the ID of the node's latest process. */
-    long pid(int id) {
+    public long pid(int id) {
         return process(id).pid();
     }
 
@@ -304,7 +304,7 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Returns the status of each member that responds. */
-    Map<Integer, NodeStatus> statuses() throws InterruptedException {
+    public Map<Integer, NodeStatus> statuses() throws InterruptedException {
         return probe.ask(servers());
     }
 

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param role the Raft role, such as {@code LEADER}
  * @param leader the ID of the leader that the node knows, or 0 if it knows none
  */
-record NodeStatus(long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
-    boolean isLeader() {
+public record NodeStatus(long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
+    public boolean isLeader() {
         return role.equals("LEADER");
     }
 
@@ -79,7 +79,7 @@ record NodeStatus(long at, int id, String role, long term, int leader, long comm
     }
 
     /** Parses a status response. Returns null for anything else, such as an error. */
-    static @Nullable NodeStatus parse(String json) {
+    public static @Nullable NodeStatus parse(String json) {
         try {
             Object value = new JsonParser(TextSource.of("status", json)).next();
             if (value instanceof Map<?, ?> map && map.get("role") instanceof String role) {

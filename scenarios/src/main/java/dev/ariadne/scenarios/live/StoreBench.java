@@ -1,239 +1,39 @@
 package dev.ariadne.scenarios.live;
 
-import com.google.common.collect.Lists;
-import com.google.common.io.Closer;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
-import dev.ariadne.scenarios.live.BenchClients.Operation;
-import dev.ariadne.scenarios.live.LoadGenerator.Load;
-import dev.ariadne.scenarios.live.StoreFigures.Case;
-import dev.ariadne.scenarios.live.StoreFigures.Measured;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Benchmarks our store as three processes on loopback, alternating with etcd in the same setup and on the same disk.
- * Closed-loop clients, each with a connection to the leader, write and read 16-byte keys with 100-byte values. The raw
- * disk and network performance is measured first.
+ * The former name of {@link dev.ariadne.scenarios.bench.StoreBench}.
+ *
+ * @deprecated use the class in {@code dev.ariadne.scenarios.bench}
  */
+@Deprecated
 public final class StoreBench {
-    /**
-     * The benchmark's settings.
-     *
-     * @param directory the directory for temporary data
-     * @param clients the numbers of concurrent clients to measure
-     * @param seconds the duration of each measurement
-     * @param rounds the number of repetitions; the median is reported
-     */
+    /** The benchmark's settings. */
     public record Options(Path directory, List<Integer> clients, double seconds, int rounds) {
         public Options {
             clients = List.copyOf(clients);
         }
-
-        private long nanos() {
-            return (long) (1e9 * seconds);
-        }
     }
 
-    private static final int RAW_CLIENTS = 64;
+    private final dev.ariadne.scenarios.bench.StoreBench bench;
 
-    /**
-     * The duration of the puts before any measurement, for every store. Three new JVMs on two processors need this long
-     * for JIT compilation, which would otherwise distort the results.
-     */
-    private static final long WARM_UP_NANOS = 40_000_000_000L;
-
-    /**
-     * The additional warm-up for each case. A different operation or client count takes other code paths, which
-     * triggers recompilation.
-     */
-    private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
-
-    /** The unmeasured time before each turn, in which the previous store finishes its deferred work. */
-    private static final long LEAD_IN_NANOS = 150_000_000;
-
-    private static final Duration START_MAX = Duration.ofSeconds(30);
-
-    /** A warmed-up store, with its operations by name. */
-    private record Running(BenchedStore store, Map<String, Operation> operations) {
-        BenchClients clients(int count, Operation asked) throws IOException, InterruptedException {
-            return asked.connect(store.awaitLeader(START_MAX), count);
-        }
-    }
-
-    private final Options options;
-    private final String nodeMain;
-    private final PrintWriter out;
-    private final StoreFigures figures = new StoreFigures();
-
-    /** The median sync latency with three concurrent writers, for each round. */
-    private final List<Double> syncMillis = new ArrayList<>();
-
-    private @Nullable Jetcd jetcd;
-
-    /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
-        this.options = options;
-        this.nodeMain = nodeMain;
-        this.out = out;
+        var settings = new dev.ariadne.scenarios.bench.StoreBench.Options(
+                options.directory, options.clients, options.seconds, options.rounds);
+        bench = new dev.ariadne.scenarios.bench.StoreBench(settings, nodeMain, out);
     }
 
-    /**
-     * Also measures etcd through jetcd, whose jars are in the given directory, and our store through its Java client.
-     */
+    /** Also measures etcd through jetcd, whose jars are in the given directory. */
     public void addJetcd(Path jars) throws IOException {
-        jetcd = new Jetcd(jars);
-        if (EtcdCluster.version().isEmpty()) {
-            throw new IOException("--jetcd needs etcd on the PATH");
-        }
+        bench.addJetcd(jars);
     }
 
     /** Runs the benchmark and prints the results as tables. */
     public void run() throws IOException, InterruptedException {
-        raw();
-        Optional<String> etcd = EtcdCluster.version();
-        out.println(etcd.map(version -> "etcd " + version + ", over gRPC and through its JSON gateway over HTTP/1.1")
-                .orElse("no etcd on the path"));
-        out.flush();
-        for (int round = 1; round <= options.rounds; round++) {
-            round(round, etcd.isPresent());
-        }
-        figures.printMedians(out);
-        figures.printBySyncs(new Case(BenchedStore.OURS, "put", 1), syncMillis, out);
-        if (etcd.isPresent()) {
-            figures.printRatios(BenchedStore.OURS, BenchedStore.ETCD_GRPC, out);
-        }
-        if (jetcd != null) {
-            figures.printRatios(BenchedStore.OURS, BenchedStore.JETCD, out);
-            figures.printRatios(BenchedStore.OUR_JAVA, BenchedStore.JETCD, out);
-        }
-        out.flush();
-    }
-
-    /** Measures the disk in every round, because the disk speed of virtual machines varies over time. */
-    private void disk(int round) throws IOException {
-        Histogram three = RawBench.sync(options.directory, 3, true, options.nanos());
-        syncMillis.add(three.getValueAtPercentile(50) / 1e6);
-        out.printf(
-                Locale.ROOT,
-                "round %d: fdatasync of 4 KiB on %s, preallocated: %s; with three writers: %s; of a growing file: %s%n",
-                round,
-                Files.getFileStore(options.directory).type(),
-                times(RawBench.sync(options.directory, 1, true, options.nanos())),
-                times(three),
-                times(RawBench.sync(options.directory, 1, false, options.nanos())));
-        out.flush();
-    }
-
-    private void raw() throws IOException {
-        out.printf("round trip over loopback: %s%n", times(RawBench.loopback(options.nanos())));
-        try (NoOpServer server = new NoOpServer();
-                LoadGenerator load =
-                        new LoadGenerator(server.address(), RAW_CLIENTS, StoreRequests.puts(BenchedStore.KEYS))) {
-            load.run(options.nanos());
-            out.printf(
-                    Locale.ROOT,
-                    "the load generator, %d clients of a server that does nothing: %,.0f/s%n",
-                    RAW_CLIENTS,
-                    load.run(options.nanos()).perSecond());
-        }
-    }
-
-    private static String times(Histogram nanos) {
-        return String.format(
-                Locale.ROOT,
-                "p50 %.3f ms, p99 %.3f ms",
-                nanos.getValueAtPercentile(50) / 1e6,
-                nanos.getValueAtPercentile(99) / 1e6);
-    }
-
-    /** Runs one round on newly started stores. */
-    private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
-        Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
-        try (Closer open = Closer.create()) {
-            Running ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
-            List<Running> all = new ArrayList<>(List.of(ours));
-            if (withEtcd) {
-                all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
-                all.add(warmUp(open.register(BenchedStore.etcd(directory))));
-            }
-            if (jetcd != null) {
-                all.add(warmUp(open.register(BenchedStore.etcdThrough(jetcd, directory))));
-                all.add(warmUp(open.register(BenchedStore.ariadneFromJava(directory, nodeMain))));
-            }
-            disk(round);
-            for (String operation : ours.operations.keySet()) {
-                for (int clients : options.clients) {
-                    measure(all, operation, clients);
-                }
-            }
-        } finally {
-            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
-        }
-    }
-
-    /** Warms up the cases in reverse order, so that the warm-up ends with the case that is measured first. */
-    private Running warmUp(BenchedStore store) throws IOException, InterruptedException {
-        store.awaitLeader(START_MAX);
-        Running running = new Running(store, store.operations());
-        List<Operation> operations = List.copyOf(running.operations.values());
-        try (BenchClients most = running.clients(Collections.max(options.clients), operations.get(0))) {
-            most.run(WARM_UP_NANOS);
-        }
-        for (Operation each : Lists.reverse(operations)) {
-            for (int count : Lists.reverse(options.clients)) {
-                try (BenchClients clients = running.clients(count, each)) {
-                    clients.run(MORE_WARM_UP_NANOS);
-                }
-            }
-        }
-        return running;
-    }
-
-    /**
-     * Measures the stores in alternating one-second turns, because a virtual machine's speed can suddenly change by
-     * 50%.
-     */
-    private void measure(List<Running> all, String operation, int clients) throws IOException, InterruptedException {
-        try (Closer open = Closer.create()) {
-            Map<BenchedStore, BenchClients> asking = new LinkedHashMap<>();
-            for (Running each : all) {
-                Operation asked = each.operations.get(operation);
-                if (asked != null) {
-                    BenchClients connected = open.register(each.clients(clients, asked));
-                    connected.run(options.nanos() / 4);
-                    asking.put(each.store, connected);
-                }
-            }
-            Map<Case, Measured> sums = new LinkedHashMap<>();
-            int turns = (int) Math.ceil(options.seconds);
-            for (int i = 0; i < turns; i++) {
-                for (Map.Entry<BenchedStore, BenchClients> each : asking.entrySet()) {
-                    Measured turn = turn(each.getKey(), each.getValue(), options.nanos() / turns);
-                    sums.merge(new Case(each.getKey().name(), operation, clients), turn, Measured::plus);
-                }
-            }
-            sums.forEach(figures::add);
-        }
-    }
-
-    private static Measured turn(BenchedStore store, BenchClients clients, long nanos)
-            throws IOException, InterruptedException {
-        clients.run(LEAD_IN_NANOS);
-        ProcessCost before = ProcessCost.of(store.pids());
-        Load load = clients.run(nanos);
-        return new Measured(load, ProcessCost.of(store.pids()).since(before));
+        bench.run();
     }
 }

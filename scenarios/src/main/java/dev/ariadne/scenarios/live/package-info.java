@@ -1,7 +1,7 @@
 /**
  * Runs the store as real local processes, which are killed, paused, partitioned, replaced and restarted while clients
  * record their history. {@link dev.ariadne.scenarios.live.Demo} is interactive, and {@link
- * dev.ariadne.scenarios.live.Torture} generates faults from a seed. The package also contains the store's benchmarks.
+ * dev.ariadne.scenarios.live.Torture} generates faults from a seed.
  *
  * <p>Faults are recorded as {@link dev.ariadne.sim.nemesis.Fault} values, so the simulator can replay them. The replay
  * is not exact: TCP delays data that the simulated network would lose, and the operating system schedules the real

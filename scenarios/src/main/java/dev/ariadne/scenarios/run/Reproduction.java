@@ -32,7 +32,7 @@ public final class Reproduction {
 
     private static String line(String what) {
         return Launcher.command() + " replay " + what + "    # "
-                + (Launcher.isInstalled() ? Main.OWN_VERSION : "on commit " + commit());
+                + (Launcher.isInstalled() ? Launcher.VERSION : "on commit " + commit());
     }
 
     /** Describes the failure of a seed in two lines. */
@@ -41,7 +41,7 @@ public final class Reproduction {
     }
 
     /** Describes the failure of a plan file in two lines. */
-    static String of(RunReport report, Path plan) {
+    public static String of(RunReport report, Path plan) {
         return of(report, line("--plan " + plan));
     }
 
@@ -50,7 +50,7 @@ public final class Reproduction {
     }
 
     /** Describes a seed's random choices: its non-default settings, and the number of faults of each kind. */
-    static String draw(Plan plan, SortedMap<String, Effect> effects) {
+    public static String draw(Plan plan, SortedMap<String, Effect> effects) {
         SortedMap<String, String> usual = Knobs.USUAL.toText();
         String knobs = plan.knobs().entrySet().stream()
                 .filter(knob -> !knob.getValue().equals(usual.get(knob.getKey())))
@@ -67,9 +67,9 @@ public final class Reproduction {
      * Returns the working directory's commit, with a mark if it has uncommitted changes, or the version of an installed
      * archive.
      */
-    static String commit() {
+    public static String commit() {
         if (Launcher.isInstalled()) {
-            return Main.OWN_VERSION.replace(' ', '-');
+            return Launcher.VERSION.replace(' ', '-');
         }
         try {
             Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")

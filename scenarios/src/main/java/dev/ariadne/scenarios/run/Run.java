@@ -59,7 +59,7 @@ public final class Run {
     private final World world;
     private final Counts counts = new Counts();
     private final KvCluster cluster;
-    private final Succession succession;
+    private final ClusterGenerations succession;
     private final OnlineChecker checker = new OnlineChecker(Models.keyValue(), CHECKER_STEPS_MAX);
     private final OnlineChecker together = new OnlineChecker(Models.joinedKeyValue(), TOGETHER_STEPS_MAX);
     private final Workload workload;
@@ -77,7 +77,7 @@ public final class Run {
         Oracles first = new Oracles(knobs, this::diskFails, counts);
         cluster = new KvCluster(world, knobs, first);
         first.watch(cluster);
-        succession = new Succession(cluster, first, this::workload);
+        succession = new ClusterGenerations(cluster, first, this::workload);
         workload = new Workload(
                 cluster,
                 knobs,
@@ -121,7 +121,7 @@ public final class Run {
      *
      * @param isOver polled during runs that take seconds; abandons the run when it returns true
      */
-    static @Nullable Violation violation(Plan plan, long until, BooleanSupplier isOver) {
+    public static @Nullable Violation violation(Plan plan, long until, BooleanSupplier isOver) {
         try {
             if (plan.scenario().equals(ZooKeeper.NAME)) {
                 return ZooKeeperRun.violation(plan, now -> now >= until || isOver.getAsBoolean());

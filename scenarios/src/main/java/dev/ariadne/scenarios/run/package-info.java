@@ -1,4 +1,4 @@
-/** The command line, and the code that runs a seed and produces its report. */
+/** Runs plans of the scenarios and reports their results. Also keeps the former names of the public commands. */
 @NullMarked
 package dev.ariadne.scenarios.run;
 

@@ -212,7 +212,7 @@ class RaftexampleTest {
     private String run(String command) throws Exception {
         Path out = directory.resolve("out");
         String launcher = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "
-                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.run.Main ";
+                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.cli.Main ";
         Process shell = new ProcessBuilder(
                         "/bin/bash", "-c", "set -o pipefail; " + command.replace("./ariadne ", launcher))
                 .directory(directory.toFile())

@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.live;
 
-import dev.ariadne.scenarios.run.Main;
+import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;

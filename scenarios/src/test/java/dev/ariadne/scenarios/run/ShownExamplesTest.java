@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import clojure.java.api.Clojure;
+import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -9,6 +9,7 @@ import dev.ariadne.kvstore.host.NodeListener;
 import dev.ariadne.kvstore.host.Security;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -199,7 +200,7 @@ class StoredDataTest {
     @Test
     void closed_pipe_causes_no_stack_trace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "
-                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.run.Main ";
+                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.cli.Main ";
         Path errors = temporary.resolve("errors");
         for (String command : List.of("wal dump " + data, "snapshot dump " + backup())) {
             Process shell = new ProcessBuilder("/bin/sh", "-c", java + command + " | head -n 1")

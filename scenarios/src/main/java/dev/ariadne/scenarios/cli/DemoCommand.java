@@ -1,0 +1,156 @@
+package dev.ariadne.scenarios.cli;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.checker.history.JepsenWriter;
+import dev.ariadne.scenarios.live.Demo;
+import dev.ariadne.scenarios.live.DemoServer;
+import dev.ariadne.scenarios.live.DemoTerminal;
+import dev.ariadne.scenarios.live.LiveCluster;
+import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.sim.nemesis.PlanText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Starts a local cluster of the key-value store, with a web page to inject faults. */
+@Command(
+        name = "demo",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Starts a local cluster of the key-value store, with a web page to inject faults.",
+            "",
+            "Each node is a separate process with its own sockets and data directory. Clients read and "
+                    + "write continuously, and their history is checked for linearizability as it grows. Use the "
+                    + "page to kill, pause, isolate, add and remove nodes. With --no-page, type commands instead: "
+                    + "kill N|all, restart N|all, pause N, resume N, cut N,M, heal, add, remove N, tour. Ctrl-C "
+                    + "stops the cluster.",
+            ""
+        },
+        footerHeading = "%nExit codes:%n",
+        footer = {
+            "  0 the history is linearizable, 1 it is not (both after --tour --no-page);",
+            "  2 usage error, or the cluster cannot run on this computer."
+        })
+public class DemoCommand implements Callable<Integer> {
+    private static final int NODES_MAX = 7;
+
+    @Option(
+            names = "--nodes",
+            defaultValue = "3",
+            description = "Number of nodes, from 1 to 7. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(
+            names = "--data",
+            description = "Keep the nodes' data in this directory, and resume from it. Default: a temporary directory.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--tour",
+            description = "Run a scripted sequence of faults: kill the leader, isolate the leader, kill all nodes.")
+    private boolean tour;
+
+    @Option(
+            names = "--no-page",
+            description = "Use the terminal instead of a web page. With --tour, exit after the tour.")
+    private boolean noPage;
+
+    @Option(
+            names = "--port",
+            defaultValue = "0",
+            description = "Loopback port of the web page. Default: any free port.")
+    private int port;
+
+    @Option(
+            names = "--export",
+            description = "On exit, write history.edn and faults.plan to this directory, for 'check' and 'replay "
+                    + "--plan'.")
+    private @Nullable Path export;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (nodes < 1 || nodes > NODES_MAX) {
+            throw new UsageException("--nodes must be between 1 and " + NODES_MAX + ", not " + nodes);
+        }
+        Path directory = data == null ? Files.createTempDirectory("ariadne-demo-") : data;
+        try {
+            LiveCluster cluster = new LiveCluster(directory, nodes, NodeCommand.class.getName());
+            Demo demo = new Demo(cluster);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(demo, directory), "demo-end"));
+            return run(cluster, demo);
+        } catch (IOException | IllegalArgumentException | IllegalStateException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int run(LiveCluster cluster, Demo demo) throws IOException, InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        demo.start();
+        explain(cluster, out);
+        if (noPage) {
+            out.flush();
+            DemoTerminal.open(demo, System.in, out);
+        } else {
+            DemoServer server = new DemoServer(demo, port);
+            out.println();
+            out.println("  " + server.url() + "   ← open this in a browser; Ctrl-C here stops the cluster");
+            out.flush();
+        }
+        if (tour) {
+            demo.act("tour");
+            demo.awaitTour();
+        }
+        if (!(tour && noPage)) {
+            demo.awaitEnd();
+        }
+        return demo.isLinearizable() ? 0 : 1;
+    }
+
+    private static void explain(LiveCluster cluster, PrintWriter out) {
+        List<String> urls = cluster.servers().values().stream()
+                .map(address -> "http://" + address)
+                .toList();
+        String first = urls.get(0);
+        String last = urls.get(urls.size() - 1);
+        out.println(urls.size() + " nodes are running: " + String.join(" ", urls));
+        out.println("  curl -L " + first + "/my-key -XPUT -d hello");
+        out.println("  curl -L " + last + "/my-key");
+        out.println("  curl '" + first + "/v1/kv/%2Fmy-key?expect=hello' -XPUT -d world");
+        out.println("  curl " + first + "/v1/status");
+    }
+
+    private void stop(Demo demo, Path directory) {
+        try {
+            demo.close();
+            if (export != null) {
+                Files.createDirectories(export);
+                try (Writer writer = Files.newBufferedWriter(export.resolve("history.edn"))) {
+                    JepsenWriter.write(demo.history(), writer);
+                }
+                Files.writeString(export.resolve("faults.plan"), PlanText.write(demo.plan()));
+            }
+            if (data == null) {
+                MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        } catch (IOException e) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println("ariadne: during shutdown: " + e.getMessage());
+            err.flush();
+        }
+    }
+}

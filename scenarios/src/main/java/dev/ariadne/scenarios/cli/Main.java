@@ -1,0 +1,171 @@
+package dev.ariadne.scenarios.cli;
+
+import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.scenarios.bench.BenchCommand;
+import dev.ariadne.scenarios.cli.check.CheckCommand;
+import dev.ariadne.scenarios.cli.check.ConvertCommand;
+import dev.ariadne.scenarios.cli.fuzz.CampaignCommand;
+import dev.ariadne.scenarios.cli.fuzz.FuzzCommand;
+import dev.ariadne.scenarios.cli.fuzz.MergeCommand;
+import dev.ariadne.scenarios.cli.fuzz.PowerLossCommand;
+import dev.ariadne.scenarios.cli.fuzz.ReplayCommand;
+import dev.ariadne.scenarios.determinism.ProveCommand;
+import dev.ariadne.scenarios.determinism.TwinCommand;
+import dev.ariadne.scenarios.planted.BugsCommand;
+import dev.ariadne.scenarios.planted.HuntCommand;
+import dev.ariadne.scenarios.planted.NeedsCommand;
+import dev.ariadne.scenarios.run.BackupCommand;
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.scenarios.run.RestoreCommand;
+import dev.ariadne.scenarios.run.SnapshotCommand;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.scenarios.run.WalCommand;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** The command line. */
+@Command(
+        name = "ariadne",
+        mixinStandardHelpOptions = true,
+        version = Launcher.VERSION,
+        description = {
+            "Deterministic simulation testing for distributed systems on the JVM. Programs run on a "
+                    + "simulated clock, network and disk, with faults that are generated from a seed.",
+            ""
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  " + Launcher.VARIABLE + " tour",
+            "  " + Launcher.VARIABLE + " fuzz swarm --seeds 2000",
+            "  " + Launcher.VARIABLE + " replay swarm --seed 17 --trace trace.txt",
+            "  " + Launcher.VARIABLE + " bugs",
+            "",
+            "Exit codes: 0 passed, 1 a failure was found, 2 usage error or unreadable input, 3 undecided or incomplete."
+        })
+public class Main implements Runnable {
+    /** The name of each command is derived from its class name. */
+    private static final List<Class<?>> COMMANDS = List.of(
+            TourCommand.class,
+            FuzzCommand.class,
+            MergeCommand.class,
+            CampaignCommand.class,
+            ReplayCommand.class,
+            CheckCommand.class,
+            ConvertCommand.class,
+            BugsCommand.class,
+            ProveCommand.class,
+            TwinCommand.class,
+            BenchCommand.class,
+            PowerLossCommand.class,
+            HuntCommand.class,
+            NeedsCommand.class,
+            DemoCommand.class,
+            TortureCommand.class,
+            NodeCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
+            WalCommand.class,
+            SnapshotCommand.class,
+            HelpCommand.class);
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    /** Runs a command and exits with its status. */
+    public static void main(String[] args) {
+        String[] known = args.length == 0 ? new String[] {"--help"} : args;
+        try {
+            System.exit(commandLine(known).execute(args));
+        } catch (OutOfMemoryError e) {
+            System.err.println("ariadne: out of memory (" + e.getMessage() + "); the heap limit is "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with JAVA_TOOL_OPTIONS=-Xmx<size>");
+            System.exit(CommandLine.ExitCode.USAGE);
+        }
+    }
+
+    /** Builds the parser with only the requested command where possible, which halves the start-up time. */
+    public static CommandLine commandLine(String... args) {
+        CommandLine commandLine = new CommandLine(new Main());
+        String first = args.length == 0 ? "" : args[0];
+        List<Class<?>> called = COMMANDS.stream()
+                .filter(type -> type.getSimpleName().equalsIgnoreCase(first.replace("-", "") + "Command"))
+                .toList();
+        if (args.length == 1 && List.of("help", "--help", "-h").contains(first)) {
+            COMMANDS.forEach(type -> commandLine.addSubcommand(type == HelpCommand.class ? type : listed(type)));
+        } else if (!first.equals("--version")) {
+            (called.isEmpty() || first.equals("help") ? COMMANDS : called).forEach(commandLine::addSubcommand);
+        }
+        IExecutionExceptionHandler handler = (e, command, result) -> {
+            String line = explain(e);
+            if (line == null) {
+                throw e;
+            }
+            command.getErr().println("ariadne: " + line);
+            return CommandLine.ExitCode.USAGE;
+        };
+        return commandLine
+                .setUsageHelpWidth(110)
+                .setExecutionStrategy(Main::execute)
+                .setExecutionExceptionHandler(handler)
+                .setParameterExceptionHandler((e, line) -> {
+                    CommandLine command = e.getCommandLine();
+                    command.getErr()
+                            .println("ariadne: " + e.getMessage() + " (see '" + Launcher.command() + " " + path(command)
+                                    + "--help')");
+                    return CommandLine.ExitCode.USAGE;
+                })
+                .setCaseInsensitiveEnumValuesAllowed(true);
+    }
+
+    /** Describes a command for the list of commands, without loading its options. */
+    private static CommandSpec listed(Class<?> type) {
+        Command command = type.getAnnotation(Command.class);
+        CommandSpec spec = CommandSpec.create().name(command.name());
+        spec.usageMessage().description(command.description()).hidden(command.hidden());
+        return spec;
+    }
+
+    /** Runs the command. Where {@code --version} selects a ZooKeeper version, it prints Ariadne's version if it has no value. */
+    private static int execute(ParseResult parsed) {
+        ParseResult command = parsed;
+        while (command.hasSubcommand()) {
+            command = command.subcommand();
+        }
+        Object version = command.matchedOptionValue("--version", (Object) "");
+        if (Launcher.VERSION.equals(version)) {
+            command.commandSpec().commandLine().getOut().println(Launcher.VERSION);
+            return CommandLine.ExitCode.OK;
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /** Returns a one-line message for a usage or file error, or null for an internal error. */
+    private static @Nullable String explain(Exception e) {
+        if (e instanceof UsageException) {
+            return e.getMessage();
+        } else if (e instanceof FileSystemException failed) {
+            return FileErrors.line(failed);
+        }
+        return null;
+    }
+
+    private static String path(CommandLine command) {
+        return command.getParent() == null ? "" : command.getCommandName() + " ";
+    }
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+}

@@ -1,0 +1,156 @@
+package dev.ariadne.scenarios.cli;
+
+import dev.ariadne.scenarios.live.Torture;
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs a cluster of real processes under faults, and checks the history of its clients. */
+@Command(
+        name = "torture",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Runs a cluster of real processes under faults, and checks the history of its clients.",
+            "",
+            "The nodes run on loopback. They are killed, paused, isolated, slowed down and replaced, and "
+                    + "their disks fill up. The history must be linearizable, no acknowledged write may be lost, "
+                    + "and the service must recover within two election timeouts once a quorum is healthy. Ctrl-C "
+                    + "stops the run and all of its processes.",
+            ""
+        },
+        footerHeading = "%nExit codes:%n",
+        footer = "  0 passed, 1 a check failed, 2 usage error or the cluster cannot run on this computer.")
+final class TortureCommand implements Callable<Integer> {
+    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
+    private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
+
+    private static final long PROGRESS_NANOS = 200_000_000;
+    private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})([smh])");
+
+    @Option(
+            names = "--time",
+            defaultValue = "1m",
+            description = "Duration of the run, such as 90s, 10m or 2h. Default: 1m.")
+    private String time = "1m";
+
+    @Option(
+            names = "--nodes",
+            defaultValue = "3",
+            description = "Number of nodes, from 3 to 7. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(names = "--seed", description = "Seed of the fault schedule. Default: random.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--out",
+            description = "New or empty directory for the history and the fault plan. After a failure it also keeps the"
+                    + " nodes' files. Default: torture-SEED.")
+    private @Nullable Path out;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            description = "Inject only these kinds of fault: kill-leader, kill-minority, kill-all, pause-leader, "
+                    + "pause-minority, isolate-leader, partition, one-way, slow-links, wrong-clocks, skipped-clock,"
+                    + " full-disk, rolling-restart, replace.")
+    private @Nullable List<String> only;
+
+    @Option(
+            names = "--plant",
+            description = "Truncate every log whenever all nodes are killed, as if the disks had ignored fsync. This "
+                    + "shows how the checks detect lost writes.")
+    private boolean plant;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    /** The time of the last progress line. */
+    private long shown = System.nanoTime();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        long chosen = seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed;
+        Path directory = out == null ? Path.of("torture-" + chosen) : out;
+        if (nodes < 3 || nodes > 7) {
+            throw new UsageException("--nodes must be between 3 and 7, not " + nodes);
+        }
+        PrintWriter to = spec.commandLine().getOut();
+        try {
+            requireEmpty(directory);
+            Torture.Options options =
+                    new Torture.Options(nodes, nanos(time), chosen, directory, only, Torture.BACK_NANOS, plant);
+            print("torture of " + nodes + " nodes for " + time + ", seed " + chosen, to);
+            try (Torture torture = new Torture(
+                    options, NodeCommand.class.getName(), line -> print(line, to), line -> progress(line, to))) {
+                Runtime.getRuntime().addShutdownHook(new Thread(torture::close, "torture-end"));
+                boolean good = torture.run();
+                print(good ? "nothing found" : "again: " + again(chosen), to);
+                return good ? 0 : 1;
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private String again(long chosen) {
+        return Launcher.command() + " torture --seed " + chosen + " --nodes " + nodes + " --time " + time
+                + (only == null ? "" : " --only " + String.join(",", only))
+                + (plant ? " --plant" : "");
+    }
+
+    private static void requireEmpty(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (var files = Files.list(directory)) {
+                if (files.findAny().isPresent()) {
+                    throw new UsageException("--out " + directory + " is not empty");
+                }
+            }
+        }
+    }
+
+    private static long nanos(String time) {
+        Matcher form = TIME.matcher(time);
+        if (!form.matches()) {
+            throw new UsageException("--time must be a duration such as 90s, 10m or 2h, not '" + time + "'");
+        }
+        long number = Long.parseLong(form.group(1));
+        return switch (form.group(2)) {
+            case "s" -> Duration.ofSeconds(number).toNanos();
+            case "m" -> Duration.ofMinutes(number).toNanos();
+            default -> Duration.ofHours(number).toNanos();
+        };
+    }
+
+    /** Prints a permanent line. */
+    private synchronized void print(String line, PrintWriter to) {
+        to.println(TERMINAL ? "\r\u001b[K" + line : line);
+        to.flush();
+    }
+
+    /** Prints a line that the next line overwrites. Prints nothing without a terminal. */
+    private synchronized void progress(String line, PrintWriter to) {
+        long now = System.nanoTime();
+        if (TERMINAL && now - shown > PROGRESS_NANOS) {
+            shown = now;
+            to.print("\r\u001b[K" + line);
+            to.flush();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.ariadne.scenarios.cli;
+
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs the test of the project template, which finds a bug in a small server. */
+@Command(
+        name = "tour",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Finds, shrinks and explains a bug in a small server. Start here.",
+            "",
+            "Copies the project template to a directory, compiles it, and runs its @SimTest with JUnit. The server is"
+                    + " an ordinary Java program that acknowledges a write without syncing it. You can edit the copy"
+                    + " and run the command again. It needs a JDK, and downloads nothing.",
+            "",
+            "Exit codes: 0 the test ran, whether or not it found a bug; 2 usage error, or the test could not run.",
+            ""
+        })
+final class TourCommand implements Callable<Integer> {
+    private static final Path DEFAULT_DIRECTORY = Path.of("target", "tour");
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Directory of the copy. An existing copy is reused (default: ${DEFAULT-VALUE}).")
+    private Path directory = DEFAULT_DIRECTORY;
+
+    @Option(
+            names = "-D",
+            paramLabel = "NAME=VALUE",
+            mapFallbackValue = "true",
+            description = "System property for the test, as with Maven. For example, -Dsim.seed=7 replays one seed,"
+                    + " and -Dsim.seeds=500 runs more seeds.")
+    private Map<String, String> properties = new LinkedHashMap<>();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        TourProject project = TourProject.in(directory);
+        out.println("Testing a small server under simulated faults.");
+        out.println("  Server: " + project.server());
+        out.println("  Test:   " + project.test());
+        out.println();
+        out.flush();
+        int status = runTest(project.compile(), out);
+        if (status != TourRunner.PASSED && status != TourRunner.FAILED) {
+            throw new UsageException("the test in " + directory + " could not run; see the message above");
+        }
+        out.println("Next:");
+        if (status == TourRunner.FAILED) {
+            out.println("  - Open the page in a browser, or repeat the failure with the replay command.");
+            out.println("  - Fix the bug (the comment in NoteServer.java shows how), and run: " + command());
+        } else {
+            out.println("  - To get the bug back, delete " + directory + " and run: " + command());
+        }
+        out.println("  - " + directory + " is a Maven and Gradle project. See docs/install.md to start from it.");
+        out.println("  - Test the replicated key-value store: " + Launcher.command() + " fuzz --seeds 50");
+        out.flush();
+        return CommandLine.ExitCode.OK;
+    }
+
+    /** Runs the test in a new JVM, as a build tool would, and returns the exit status of {@link TourRunner}. */
+    private int runTest(String classPath, PrintWriter out) throws IOException, InterruptedException {
+        List<String> java = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-XX:TieredStopAtLevel=1", // The run is too short for the optimizing compiler to pay off.
+                "-XX:ReservedCodeCacheSize=240m",
+                "-XX:+UseSerialGC",
+                "-XX:+EnableDynamicAgentLoading",
+                "-XX:-PrintWarnings", // Hides the JVM's note that the agent restricts class data sharing.
+                "-Dsim.command=" + command()));
+        properties.forEach((name, value) -> java.add("-D" + name + "=" + value));
+        java.addAll(List.of("-cp", classPath, TourRunner.class.getName(), TourProject.TEST_CLASS));
+        Process process = new ProcessBuilder(java).redirectErrorStream(true).start();
+        try (BufferedReader output = process.inputReader()) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                out.println(line);
+                out.flush();
+            }
+            return process.waitFor();
+        } finally {
+            process.destroy();
+        }
+    }
+
+    /** Returns the shell command that runs the tour on the same copy. */
+    private String command() {
+        String quoted = "'" + directory.toString().replace("'", "'\\''") + "'";
+        return Launcher.command() + " tour" + (directory.equals(DEFAULT_DIRECTORY) ? "" : " --dir " + quoted);
+    }
+}

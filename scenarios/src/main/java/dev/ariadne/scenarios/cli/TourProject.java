@@ -1,0 +1,111 @@
+package dev.ariadne.scenarios.cli;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/** An editable copy of the project template. The build packages the template as resources. */
+final class TourProject {
+    static final String TEST_CLASS = "notes.NoteServerTest";
+
+    private final Path directory;
+
+    private TourProject(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Opens the copy in a directory, and creates it first if the directory is missing or empty. */
+    static TourProject in(Path directory) throws IOException {
+        TourProject project = new TourProject(directory);
+        if (!Files.exists(project.test())) {
+            Files.createDirectories(directory);
+            Arguments.require(
+                    MoreFiles.listFiles(directory).isEmpty(),
+                    directory + " is not empty, and is not a copy of the template; choose another with --dir");
+            project.copyTemplate();
+        }
+        return project;
+    }
+
+    Path server() {
+        return directory.resolve("src/main/java/notes/NoteServer.java");
+    }
+
+    Path test() {
+        return directory.resolve("src/test/java/" + TEST_CLASS.replace('.', '/') + ".java");
+    }
+
+    /** Compiles all sources, and returns the class path that runs them. */
+    String compile() throws IOException {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new UsageException("tour needs a JDK, but this Java has no compiler; set JAVA_HOME to a JDK");
+        }
+        Path classes = directory.resolve("target/tour-classes");
+        if (Files.exists(classes)) {
+            MoreFiles.deleteRecursively(classes, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+        Files.createDirectories(classes);
+        String libraries = System.getProperty("java.class.path");
+        List<String> options = List.of("-g", "-proc:none", "-cp", libraries, "-d", classes.toString());
+        List<Path> sources = filesBelow(directory.resolve("src")).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .toList();
+        DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(problems, null, StandardCharsets.UTF_8)) {
+            compiler.getTask(null, files, problems, options, null, files.getJavaFileObjectsFromPaths(sources))
+                    .call();
+        }
+        for (Diagnostic<? extends JavaFileObject> problem : problems.getDiagnostics()) {
+            if (problem.getKind() == Diagnostic.Kind.ERROR) {
+                throw new UsageException(describe(problem) + "; fix it, or delete " + directory + " to start again");
+            }
+        }
+        return classes + File.pathSeparator + libraries;
+    }
+
+    private static String describe(Diagnostic<? extends JavaFileObject> problem) {
+        String place =
+                problem.getSource() == null ? "" : problem.getSource().getName() + ":" + problem.getLineNumber() + ": ";
+        return place + problem.getMessage(Locale.ROOT).replaceAll("\\s+", " ");
+    }
+
+    private void copyTemplate() throws IOException {
+        URI pom = URI.create(Objects.requireNonNull(TourProject.class.getResource("template/pom.xml"))
+                .toExternalForm());
+        try (FileSystem jar = pom.getScheme().equals("jar") ? FileSystems.newFileSystem(pom, Map.of()) : null) {
+            Path template = (jar == null ? Path.of(pom) : jar.provider().getPath(pom)).resolveSibling("");
+            for (Path file : filesBelow(template)) {
+                Path copy = directory.resolve(template.relativize(file).toString());
+                MoreFiles.createParentDirectories(copy);
+                Files.write(copy, Files.readAllBytes(file));
+            }
+        }
+    }
+
+    private static List<Path> filesBelow(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,497 @@
+package dev.ariadne.scenarios.cli.check;
+
+import dev.ariadne.checker.edn.EdnException;
+import dev.ariadne.checker.edn.EdnParser;
+import dev.ariadne.checker.edn.EdnWriter;
+import dev.ariadne.checker.edn.Symbol;
+import dev.ariadne.checker.history.History;
+import dev.ariadne.checker.history.Moment;
+import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.model.AnyFirst;
+import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.ModelOptions;
+import dev.ariadne.checker.model.ModelOptions.FailedCas;
+import dev.ariadne.checker.model.ModelOptions.NilRead;
+import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.model.Partition;
+import dev.ariadne.checker.report.Report;
+import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.Engine;
+import dev.ariadne.checker.search.FirstState;
+import dev.ariadne.checker.search.Limits;
+import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.search.Verdict;
+import dev.ariadne.checker.transaction.model.Decision;
+import dev.ariadne.checker.transaction.report.TransactionReport;
+import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ariadne check}: prints the verdict on recorded histories and returns it as the exit code. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        description = "Checks recorded histories (Jepsen's EDN, or JSON) for linearizability or isolation.",
+        exitCodeListHeading = "Exit codes (with several files, the first that applies to any of them):%n",
+        exitCodeList = {
+            "2:usage error, unreadable file, or engines that disagree",
+            "1:not linearizable, or the isolation level is violated",
+            "3:unknown, for example because the step budget ran out",
+            "0:linearizable, or the isolation level holds"
+        })
+public class CheckCommand implements Callable<Integer> {
+    /**
+     * The default budget is the larger of a base amount and an amount per operation. Indeterminate operations can take
+     * dozens of steps.
+     */
+    private static final long STEPS_MIN = 2_000_000;
+
+    private static final long STEPS_EACH = 100;
+
+    private static final String NOTHING = ": no operation was found, so there is nothing to check";
+
+    /** The value of {@code --initial} that allows any initial state. */
+    private static final Symbol UNKNOWN = new Symbol("unknown");
+
+    /**
+     * The results of a check, in ascending order of severity. With several files, the most severe one is the exit code.
+     */
+    private enum End {
+        LINEARIZABLE(0),
+        UNKNOWN(3),
+        NOT_LINEARIZABLE(1),
+        REFUSED(2);
+
+        final int exitCode;
+
+        End(int exitCode) {
+            this.exitCode = exitCode;
+        }
+    }
+
+    /** The values of {@code --model}. */
+    static final class ModelNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.concat(Models.NAMES.stream(), TransactionCheck.NAMES.stream())
+                    .iterator();
+        }
+    }
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The history files. Use - for standard input.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--model",
+            required = true,
+            paramLabel = "MODEL",
+            completionCandidates = ModelNames.class,
+            description = "The object that the clients used: ${COMPLETION-CANDIDATES}.")
+    private String modelName = "";
+
+    @Option(
+            names = "--level",
+            paramLabel = "LEVEL",
+            description =
+                    "For list-append and rw-register, the isolation level to check, such as snapshot-isolation"
+                            + " (default: strict-serializable). For register, a level weaker than linearizability: sequential or causal.")
+    private @Nullable String level;
+
+    @Mixin
+    private WorkloadSwitches workload = new WorkloadSwitches();
+
+    @Option(
+            names = "--initial",
+            paramLabel = "EDN",
+            description =
+                    "The object's initial state (default: empty). Use 'unknown' to allow any initial state for each key.")
+    private @Nullable String initial;
+
+    @Option(
+            names = "--independent",
+            negatable = true,
+            description = "Whether values are pairs [key value] (default: inferred from the history; always true for"
+                    + " key-value and append-kv).")
+    private @Nullable Boolean independent;
+
+    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
+    private boolean byTime;
+
+    @Option(
+            names = "--failed-cas",
+            paramLabel = "HOW",
+            description = "The meaning of a compare-and-set that ended with :fail. 'ignore' (default): it did not run."
+                    + " 'observe': it found a different value.")
+    private @Nullable FailedCas failedCas;
+
+    @Option(
+            names = "--nil-read",
+            paramLabel = "HOW",
+            description =
+                    "The meaning of a read that returned nil. 'unknown' (default for registers and sets): the result"
+                            + " was not recorded. 'absent' (default for stores and queues): the object was empty.")
+    private @Nullable NilRead nilRead;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            completionCandidates = CheckEngines.Names.class,
+            description = "The search algorithm: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})."
+                    + " 'all' runs every engine that supports the history, and fails if they disagree.")
+    private String engineName = CheckEngines.AUTO;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "J",
+            description = "The number of partitions to check in parallel (default: the number of processors).")
+    private int jobs = Runtime.getRuntime().availableProcessors();
+
+    @Option(
+            names = "--budget",
+            paramLabel = "STEPS",
+            description =
+                    "The maximum number of search steps per partition (default: 2000000, or 100 per operation of the"
+                            + " longest partition if that is more).")
+    private @Nullable Long stepBudget;
+
+    @Option(names = "--no-certificate", description = "Print only the verdict, without its explanation.")
+    private boolean noCertificate;
+
+    @Option(names = "--html", paramLabel = "OUT", description = "Write an HTML report.")
+    private @Nullable Path html;
+
+    @Option(names = "--svg", paramLabel = "OUT", description = "Write an SVG chart of the contradictory operations.")
+    private @Nullable Path svg;
+
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the verdict and its explanation as JSON.")
+    private @Nullable Path json;
+
+    @Override
+    public Integer call() {
+        try {
+            if (TransactionCheck.NAMES.contains(modelName)) {
+                return transactions().exitCode;
+            }
+            ModelOptions options = options();
+            Object first = initial == null ? null : EdnParser.parseOne("--initial", initial);
+            Model<?> model = UNKNOWN.equals(first)
+                    ? Models.ofUnknownFirst(modelName, options)
+                    : Models.named(modelName, first, options);
+            if (level != null) {
+                return registers(level, first, options).exitCode;
+            }
+            Map<String, Engine> engines = CheckEngines.named(engineName);
+            if (stepBudget != null && stepBudget < 1) {
+                throw new IllegalArgumentException("--budget must be at least 1, not " + stepBudget);
+            }
+            if (jobs < 1) {
+                throw new IllegalArgumentException("--jobs must be at least 1, not " + jobs);
+            }
+            if (writesReport() && files.size() > 1) {
+                throw new IllegalArgumentException(
+                        "--html, --svg and --json require a single file, not " + files.size());
+            }
+            return all(file -> check(file, model, first, options, engines)).exitCode;
+        } catch (IllegalArgumentException | UsageException e) {
+            return refuse(String.valueOf(e.getMessage())).exitCode;
+        }
+    }
+
+    private End transactions() {
+        if (svg != null || (writesReport() && files.size() > 1)) {
+            throw new IllegalArgumentException("transaction models support only --html and --json, with a single file");
+        }
+        if (initial != null || stepBudget != null || failedCas != null || nilRead != null) {
+            throw new IllegalArgumentException(
+                    "--initial, --budget, --failed-cas and --nil-read do not apply to " + modelName);
+        }
+        TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), byTime);
+        return all(file -> guarded(HistoryInput.name(file), () -> {
+            TransactionReport report = check.check(file);
+            String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
+            TransactionCheck.print(
+                    prefix, report, !noCertificate, spec.commandLine().getOut());
+            write(html, () -> report.html(HistoryInput.name(file)));
+            write(json, report::json);
+            return switch (report.decision()) {
+                case HOLDS -> End.LINEARIZABLE;
+                case BROKEN -> End.NOT_LINEARIZABLE;
+                case UNKNOWN -> End.UNKNOWN;
+            };
+        }));
+    }
+
+    /** Checks plain registers for a level weaker than linearizability. */
+    private End registers(String name, @Nullable Object first, ModelOptions options) {
+        if (!modelName.equals("register") || !RegisterLevel.NAMES.contains(name) || writesReport()) {
+            throw new IllegalArgumentException("--level supports list-append, rw-register, and register with "
+                    + String.join(" or ", RegisterLevel.NAMES) + " (without --html, --svg or --json), not " + modelName
+                    + " "
+                    + name);
+        }
+        RegisterLevel wanted = new RegisterLevel(name, first, options.nilRead() == NilRead.ABSENT);
+        return all(file -> guarded(HistoryInput.name(file), () -> {
+            Recording recording = new HistoryInput(independent, byTime).read(file, false);
+            if (recording.history().operations().isEmpty()) {
+                return refuse(HistoryInput.name(file) + NOTHING);
+            }
+            String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
+            Decision decision = wanted.check(
+                    prefix,
+                    recording.history(),
+                    !noCertificate,
+                    spec.commandLine().getOut());
+            recording.remarks().forEach(this::println);
+            return switch (decision) {
+                case HOLDS -> End.LINEARIZABLE;
+                case BROKEN -> End.NOT_LINEARIZABLE;
+                case UNKNOWN -> End.UNKNOWN;
+            };
+        }));
+    }
+
+    private ModelOptions options() {
+        ModelOptions own = Models.options(modelName);
+        if (failedCas != null && !Models.swaps(modelName)) {
+            throw new IllegalArgumentException("--failed-cas: model '" + modelName + "' has no compare-and-set");
+        }
+        if (nilRead != null && !Models.readsNil(modelName)) {
+            throw new IllegalArgumentException("--nil-read: model '" + modelName + "' has no ambiguous nil reads");
+        }
+        return new ModelOptions(
+                failedCas == null ? own.failedCas() : failedCas, nilRead == null ? own.nilRead() : nilRead);
+    }
+
+    /** Requests an order only for HTML and JSON reports, which show it. */
+    private Limits limits(List<Partition> partitions) {
+        int longest = partitions.stream()
+                .mapToInt(partition -> partition.operations().size())
+                .max()
+                .orElse(0);
+        long usual = Math.max(STEPS_MIN, STEPS_EACH * longest);
+        Limits limits = Limits.steps(stepBudget == null ? usual : stepBudget);
+        return html == null && json == null ? limits : limits.withOrder();
+    }
+
+    private boolean writesReport() {
+        return html != null || svg != null || json != null;
+    }
+
+    private void report(String name, Model<?> model, Recording recording, Verdict verdict) {
+        if (!writesReport() && (noCertificate || verdict.answer() != Answer.NOT_LINEARIZABLE)) {
+            return;
+        }
+        Report report = Report.of(name, modelName, model, recording, verdict);
+        if (!noCertificate && !report.text().isEmpty()) {
+            spec.commandLine().getOut().println();
+            spec.commandLine().getOut().println(report.text().stripTrailing());
+        }
+        write(html, report::html);
+        write(svg, report::svg);
+        write(json, report::json);
+    }
+
+    private static void write(@Nullable Path out, Supplier<String> content) {
+        if (out == null) {
+            return;
+        }
+        try {
+            Files.writeString(out, content.get());
+        } catch (IOException e) {
+            throw new UsageException(out + ": cannot be written");
+        }
+    }
+
+    /** Checks all files and returns the most severe result. */
+    private End all(Function<String, End> check) {
+        End end = End.LINEARIZABLE;
+        for (String file : files) {
+            End next = check.apply(file);
+            end = next.compareTo(end) > 0 ? next : end;
+        }
+        return end;
+    }
+
+    /** The check of one file. */
+    private interface FileCheck {
+        End check() throws IOException;
+    }
+
+    private End check(
+            String file, Model<?> given, @Nullable Object first, ModelOptions options, Map<String, Engine> engines) {
+        String name = HistoryInput.name(file);
+        return guarded(name, () -> {
+            Model<?> model = given;
+            Recording recording;
+            History history;
+            EngineVerdicts verdicts;
+            try (CheckProgress progress =
+                    new CheckProgress(name, spec.commandLine().getErr())) {
+                recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
+                history = recording.history();
+                if (history.operations().isEmpty()) {
+                    return refuse(name + NOTHING);
+                }
+                if (given instanceof AnyFirst<?> any) {
+                    model = FirstState.chosen(any, history, limits(any.partitions(history)));
+                }
+                verdicts = verdicts(model.partitions(history), engines, progress);
+            }
+            String disagreement = verdicts.disagreement();
+            if (disagreement != null) {
+                return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
+            }
+            End end = print(name, history, verdicts, options);
+            recording.remarks().forEach(this::println);
+            return explain(name, model, recording, verdicts.verdict(), end);
+        });
+    }
+
+    /** Runs a check, and turns input errors into one-line messages. */
+    private End guarded(String name, FileCheck check) {
+        try {
+            return check.check();
+        } catch (NoSuchFileException e) {
+            return refuse(name + ": no such file");
+        } catch (AccessDeniedException e) {
+            return refuse(name + ": access denied");
+        } catch (IOException e) {
+            return refuse(name + ": " + FileErrors.reason(e));
+        } catch (EdnException e) {
+            return refuse(String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            return refuse(name + ": " + e.getMessage());
+        } catch (OutOfMemoryError e) {
+            return refuse(tooMuch(name));
+        }
+    }
+
+    /** Returns the message for a history that does not fit into the heap. */
+    static String tooMuch(String name) {
+        return name + ": the history does not fit into a heap of "
+                + (Runtime.getRuntime().maxMemory() >> 20) + " MB; set JAVA_TOOL_OPTIONS=-Xmx8g for a larger one";
+    }
+
+    /**
+     * Prints the explanation. The verdict has already been printed, and remains valid if the explanation runs out of
+     * memory.
+     */
+    private End explain(String name, Model<?> model, Recording recording, Verdict verdict, End end) {
+        try {
+            report(name, model, recording, verdict);
+            return end;
+        } catch (OutOfMemoryError e) {
+            End refused = refuse(tooMuch(name) + "; the verdict is valid, but its explanation is missing");
+            return writesReport() ? refused : end;
+        }
+    }
+
+    /** Runs the engines. If there are several, one that does not support the history is reported and skipped. */
+    private EngineVerdicts verdicts(List<Partition> partitions, Map<String, Engine> engines, CheckProgress progress) {
+        LinearizabilityChecker.refuseMalformed(partitions);
+        Limits limits = limits(partitions);
+        EngineVerdicts verdicts = new EngineVerdicts();
+        for (Map.Entry<String, Engine> each : engines.entrySet()) {
+            String name = each.getKey();
+            try {
+                Engine counted = progress.counted(name, each.getValue(), partitions.size());
+                verdicts.add(name, LinearizabilityChecker.check(counted, partitions, limits, jobs));
+            } catch (IllegalArgumentException e) {
+                if (engines.size() == 1) {
+                    throw e;
+                }
+                println("engine " + name + ": " + e.getMessage());
+            }
+        }
+        if (verdicts.isEmpty()) {
+            throw new IllegalArgumentException("no engine supports this history");
+        }
+        return verdicts;
+    }
+
+    private End refuse(String cause) {
+        spec.commandLine().getErr().println(cause);
+        return End.REFUSED;
+    }
+
+    private void println(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+
+    private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {
+        Verdict verdict = verdicts.verdict();
+        String key = verdict.key() == null ? "" : ", key " + EdnWriter.excerpt(verdict.key());
+        String file = files.size() == 1 ? "" : name + ": ";
+        println(file
+                + switch (verdict.answer()) {
+                    case LINEARIZABLE -> "linearizable";
+                    case NOT_LINEARIZABLE ->
+                        "not linearizable" + key + ": no order explains "
+                                + completion(history, verdict.event().orElseThrow());
+                    case UNKNOWN -> "unknown" + key + ": " + wellUpTo(verdict);
+                });
+        verdicts.byEngine().forEach((engine, each) -> {
+            boolean missing = each.answer() == Answer.UNKNOWN && verdict.answer() != Answer.UNKNOWN;
+            println("engine " + engine + ", operations " + each.operations() + ", partitions "
+                    + each.objects().size() + ", steps " + each.steps()
+                    + (missing ? ", unknown: " + wellUpTo(each) : ""));
+        });
+        println("model " + modelName + inWords(options));
+        return switch (verdict.answer()) {
+            case LINEARIZABLE -> End.LINEARIZABLE;
+            case NOT_LINEARIZABLE -> End.NOT_LINEARIZABLE;
+            case UNKNOWN -> End.UNKNOWN;
+        };
+    }
+
+    private static String wellUpTo(Verdict verdict) {
+        return verdict.reason() + "; all completions before event "
+                + verdict.event().orElseThrow() + " have an order";
+    }
+
+    /** Describes the options that apply to the model. */
+    private String inWords(ModelOptions options) {
+        String swap = options.failedCas() == FailedCas.IGNORE
+                ? ", a failed cas did not happen"
+                : ", a failed cas found another value";
+        String nil = options.nilRead() == NilRead.UNKNOWN ? ", a nil read is ignored" : ", a nil read found nothing";
+        return (Models.swaps(modelName) ? swap : "") + (Models.readsNil(modelName) ? nil : "");
+    }
+
+    /** Describes the completion at an event. */
+    private static String completion(History history, int event) {
+        for (Operation operation : history.operations()) {
+            Moment completed = operation.completed();
+            if (completed != null && completed.event() == event) {
+                String asked = operation.input() == null ? "" : " " + EdnWriter.excerpt(operation.input());
+                String how = operation.ok() ? " with " + EdnWriter.excerpt(operation.output()) : ", which failed";
+                return "event " + event + ", where process " + operation.client() + " completes :"
+                        + operation.function() + asked + how;
+            }
+        }
+        throw new AssertionError("no completion at event " + event);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.ariadne.scenarios.cli.check;
+
+import dev.ariadne.checker.history.History;
+import dev.ariadne.checker.history.JepsenWriter;
+import dev.ariadne.checker.history.JsonLinesWriter;
+import dev.ariadne.checker.history.PorcupineWriter;
+import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ariadne convert}: writes a history in another checker's format. */
+@Command(
+        name = "convert",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Converts a recorded history for another checker, and writes it to standard output.",
+            "The formats are EDN (for Jepsen, Knossos and Elle), JSON lines, and porcupine's log of put, append and"
+                    + " get. Nemesis events are omitted.",
+            ""
+        },
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:the history was written", "2:usage error, or the history cannot be read or converted"})
+public final class ConvertCommand implements Callable<Integer> {
+    enum Notation {
+        edn,
+        json,
+        porcupine
+    }
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", description = "The history file. Use - for standard input.")
+    private String file = "";
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "NOTATION",
+            description = "The output format: edn, json or porcupine.")
+    private Notation to = Notation.edn;
+
+    @Option(names = "--independent", description = "Treat values as pairs [key value].")
+    private boolean independent;
+
+    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
+    private boolean byTime;
+
+    @Override
+    public Integer call() throws IOException {
+        String name = HistoryInput.name(file);
+        try {
+            boolean keyed = independent || to == Notation.porcupine;
+            History history = new HistoryInput(keyed, byTime).read(file, keyed).history();
+            PrintWriter out = spec.commandLine().getOut();
+            switch (to) {
+                case edn -> JepsenWriter.write(history.withClientsRenumbered(), out);
+                case json -> JsonLinesWriter.write(history, out);
+                case porcupine -> PorcupineWriter.write(history, out);
+            }
+            if (out.checkError() || System.out.checkError()) {
+                throw new UsageException("standard output: cannot be written");
+            }
+            return 0;
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new UsageException(name + ": " + FileErrors.reason(e));
+        } catch (OutOfMemoryError e) {
+            throw new UsageException(CheckCommand.tooMuch(name));
+        }
+    }
+}

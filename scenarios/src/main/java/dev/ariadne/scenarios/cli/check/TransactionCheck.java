@@ -1,0 +1,72 @@
+package dev.ariadne.scenarios.cli.check;
+
+import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.transaction.history.ObjectKind;
+import dev.ariadne.checker.transaction.history.TransactionHistory;
+import dev.ariadne.checker.transaction.history.TransactionReader;
+import dev.ariadne.checker.transaction.isolation.IsolationChecker;
+import dev.ariadne.checker.transaction.model.ConsistencyModel;
+import dev.ariadne.checker.transaction.report.IsolationReport;
+import dev.ariadne.checker.transaction.report.TransactionReport;
+import dev.ariadne.checker.transaction.report.WorkloadReport;
+import dev.ariadne.checker.transaction.workload.WorkloadOptions;
+import dev.ariadne.checker.transaction.workload.Workloads;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The part of {@code ariadne check} that handles histories of transactions. */
+final class TransactionCheck {
+    /** The models that are checked by dependencies or by a workload's invariant, and not for linearizability. */
+    static final List<String> NAMES = Stream.concat(
+                    Stream.of(ObjectKind.values()).map(ObjectKind::title), Workloads.NAMES.stream())
+            .toList();
+
+    private final String model;
+    private final @Nullable ObjectKind kind;
+    private final ConsistencyModel level;
+    private final WorkloadOptions options;
+    private final boolean byTime;
+
+    TransactionCheck(String model, @Nullable String level, WorkloadOptions options, boolean byTime) {
+        this.model = model;
+        this.kind = Stream.of(ObjectKind.values())
+                .filter(each -> each.title().equals(model))
+                .findFirst()
+                .orElse(null);
+        if (kind == null && level != null) {
+            throw new IllegalArgumentException("--level is for list-append and rw-register, not for " + model);
+        }
+        this.level = level == null ? ConsistencyModel.STRICT_SERIALIZABLE : ConsistencyModel.named(level);
+        this.options = options;
+        this.byTime = byTime;
+    }
+
+    /** Checks a file or standard input. */
+    TransactionReport check(String file) throws IOException {
+        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
+            return isolation(TransactionReader.read(Path.of(file), kind, byTime));
+        }
+        Recording recording = new HistoryInput(false, byTime).read(file, false);
+        return kind == null
+                ? new WorkloadReport(model, Workloads.check(model, recording.history(), options), recording.remarks())
+                : isolation(TransactionReader.of(recording, kind));
+    }
+
+    private TransactionReport isolation(TransactionHistory history) {
+        return new IsolationReport(IsolationChecker.check(history, level));
+    }
+
+    /** Prints a verdict. {@code prefix} names the history if there are several. */
+    static void print(String prefix, TransactionReport report, boolean explain, PrintWriter out) {
+        out.println(prefix + report.headline());
+        report.facts().forEach(out::println);
+        if (explain && !report.text().isEmpty()) {
+            out.println();
+            out.println(report.text().stripTrailing());
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.oracle.Promises;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.planted.Checkout;
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.sim.harness.ParallelTrials;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Shrinker;
+import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Shrinks failing plans, and explains on one screen how each failure came about. */
+final class Explainer {
+    /** The maximum number of runs for shrinking a plan. */
+    private static final int TRIALS_MAX = 1_500;
+
+    /** The maximum number of failure kinds to explain. A user with more will fix these first. */
+    private static final int KINDS_MAX = 3;
+
+    /**
+     * Shrinking may delay the failure. The delay may be half of the original failure time plus this many nanoseconds.
+     */
+    private static final long LATER_NANOS = 1_000_000_000L;
+
+    /** With more faults than this, the purpose of each is not analyzed. */
+    private static final int FAULTS_MAX = 8;
+
+    /** The time allowed for checking that all remaining faults are necessary, when a run takes seconds. */
+    private static final long AFTERWARDS_NANOS = 10_000_000_000L;
+
+    /**
+     * Settings with which our store needs few operations to produce snapshots, snapshot transfers and new segments.
+     * With the defaults, a failure that needs a snapshot needs sixty operations.
+     */
+    private static final List<Map.Entry<Knob, String>> TIGHT = List.of(
+            Map.entry(Knob.SNAPSHOT_ENTRIES, "5"),
+            Map.entry(Knob.CATCH_UP_ENTRIES, "0"),
+            Map.entry(Knob.CHUNK_BYTES, "64"),
+            Map.entry(Knob.SEGMENT_BYTES, "256"));
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final long secondsMax;
+
+    /** @param secondsMax the time limit for shrinking, after which the smallest plan so far is shown */
+    Explainer(PrintWriter out, PrintWriter err, long secondsMax) {
+        this.out = out;
+        this.err = err;
+        this.secondsMax = secondsMax;
+    }
+
+    /** Shrinks a failing plan for as long as it still fails in the same way. */
+    Plan shrink(Plan whole, Violation violation) {
+        long deadline = System.nanoTime() + secondsMax * 1_000_000_000L;
+        long until = violation.at() + violation.at() / 2 + LATER_NANOS;
+        ShrinkProgress progress = new ShrinkProgress(err, whole, secondsMax);
+        BooleanSupplier isOver = () -> {
+            progress.show();
+            return System.nanoTime() >= deadline;
+        };
+        Predicate<Plan> fails =
+                plan -> !isOver.getAsBoolean() && FailureKinds.areAlike(Run.violation(plan, until, isOver), violation);
+        Plan first = firstCut(whole, violation, fails);
+        try (ParallelTrials trials = new ParallelTrials(
+                plan -> plan.equals(first) || fails.test(plan),
+                Runtime.getRuntime().availableProcessors())) {
+            return Shrinker.shrink(
+                    first,
+                    (plan, next) -> {
+                        boolean alike = trials.fails(plan, next);
+                        if (alike) {
+                            progress.left(plan);
+                        }
+                        return alike;
+                    },
+                    TRIALS_MAX);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    /** Returns the plan up to its violation, with the {@link #TIGHT} settings if it still fails with them. */
+    private static Plan firstCut(Plan whole, Violation violation, Predicate<Plan> fails) {
+        Plan early = untilThen(whole, violation);
+        return Stream.of(tightened(early, TIGHT), tightened(early, TIGHT.subList(0, 1)), early)
+                .distinct()
+                .filter(plan -> plan.equals(whole) || fails.test(plan))
+                .findFirst()
+                .orElse(whole);
+    }
+
+    private static Plan tightened(Plan plan, List<Map.Entry<Knob, String>> settings) {
+        SortedMap<String, String> knobs = new TreeMap<>(plan.knobs());
+        settings.forEach(setting -> knobs.replace(setting.getKey().text(), setting.getValue()));
+        return new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
+    }
+
+    /** Removes everything that was planned after the violation, since it cannot have contributed. */
+    private static Plan untilThen(Plan plan, Violation violation) {
+        return plan.withFaults(plan.faults().stream()
+                        .filter(fault -> fault.at() <= violation.at())
+                        .toList())
+                .withOperations(plan.operations().stream()
+                        .filter(operation -> operation.at() <= violation.at())
+                        .toList());
+    }
+
+    /** Explains the first failure of each kind. */
+    void explainKinds(PlanSource scenario, FailureKinds kinds) throws IOException {
+        List<FailureKinds.Kind> first = kinds.kinds();
+        for (FailureKinds.Kind kind : first.subList(0, Math.min(KINDS_MAX, first.size()))) {
+            explain(scenario.plan(kind.seed()), kind.violation());
+        }
+        if (first.size() > KINDS_MAX) {
+            out.println();
+            out.println("Only " + KINDS_MAX + " kinds are explained; use 'replay --shrink' for the others.");
+            out.flush();
+        }
+    }
+
+    /**
+     * Explains the failure of a seed with the smallest plan that can be found in time, and saves that plan to a file.
+     */
+    void explain(Plan whole, Violation violation) throws IOException {
+        Map<TimedFault, Violation> otherwise = new LinkedHashMap<>();
+        Plan smallest = whole;
+        if (secondsMax > 0) {
+            Plan shrunk = shrink(whole, violation);
+            long deadline = System.nanoTime() + AFTERWARDS_NANOS;
+            smallest = withNeededFaults(shrunk, violation, otherwise, () -> System.nanoTime() >= deadline);
+        }
+        Path file = save(smallest);
+        Chronicle chronicle = new Chronicle();
+        RunReport report = Run.of(smallest, new Trace(chronicle));
+        Violation again = report.violation();
+        out.println();
+        if (again == null) {
+            out.println("seed " + whole.seed() + " did not fail again with " + file
+                    + ": the run is not deterministic; use 'prove' to find the cause");
+            return;
+        }
+        out.printf(Locale.ROOT, "%s, seed %d%n", again.oracle(), whole.seed());
+        Explanation explanation = new Explanation(chronicle);
+        otherwise.forEach((fault, other) ->
+                explanation.otherwise(fault, other.oracle() + " fails, at " + Sentences.time(other.at()) + " ms"));
+        explanation.lines(Promises.of(again.oracle()), smallest, whole).forEach(out::println);
+        out.println();
+        out.println("replay: " + Launcher.command() + " replay --plan " + file);
+        out.println("draw:   " + Launcher.command() + " replay --plan " + file + " --html failure.html");
+        out.println("debug:  " + Launcher.command() + " replay --plan " + file + " --stop-at "
+                + (chronicle.events().size() - 1));
+        out.flush();
+    }
+
+    /**
+     * Removes unnecessary faults that shrinking had no time for, if few faults remain.
+     *
+     * @param otherwise receives the failure that occurs instead without each fault
+     */
+    private static Plan withNeededFaults(
+            Plan plan, Violation violation, Map<TimedFault, Violation> otherwise, BooleanSupplier isOver) {
+        if (plan.faults().size() > FAULTS_MAX) {
+            return plan;
+        }
+        for (TimedFault fault : plan.faults()) {
+            List<TimedFault> others = new ArrayList<>(plan.faults());
+            others.remove(fault);
+            Plan without = plan.withFaults(others);
+            Violation other = Run.violation(without, Long.MAX_VALUE, isOver);
+            if (FailureKinds.areAlike(other, violation)) {
+                otherwise.clear();
+                return withNeededFaults(without, violation, otherwise, isOver);
+            }
+            if (other != null) {
+                otherwise.put(fault, other);
+            }
+        }
+        return plan;
+    }
+
+    private static Path save(Plan plan) throws IOException {
+        Path folder = folder();
+        Files.createDirectories(folder);
+        Path file = folder.resolve(plan.scenario() + "-" + plan.seed() + ".plan");
+        Files.writeString(file, PlanText.write(plan));
+        Path here = Path.of("").toAbsolutePath();
+        return file.startsWith(here) ? here.relativize(file) : file;
+    }
+
+    private static Path folder() {
+        try {
+            return Checkout.ofThisProgram().root().resolve("scenarios/target/failures");
+        } catch (UsageException installed) {
+            return Path.of(System.getProperty("java.io.tmpdir"), "ariadne-failures");
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.ProgressLine;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.run.Fleet;
+import dev.ariadne.scenarios.run.Reproduction;
+import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.sim.harness.Shard;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs seeds of a scenario and reports the failures. */
+@Command(
+        name = "fuzz",
+        description = {
+            "Runs seeds of a scenario and reports the failures.",
+            "",
+            "Each seed generates a plan of faults and client operations, and runs it. The oracles check "
+                    + "every event, and the recorded history is checked at the end. Similar failures are grouped "
+                    + "into one kind. The report lists the seeds of each kind, shrinks the first failing plan, and "
+                    + "shows the events that led to the failure.",
+            "",
+            "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
+                    + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
+                    + "unrestricted and rewrites test the key-value store. The scenario zookeeper runs unmodified "
+                    + "Apache ZooKeeper servers, which Maven downloads on first use.",
+            ""
+        })
+public final class FuzzCommand implements Callable<Integer> {
+    private static final Pattern DURATION = Pattern.compile("(\\d+)([smh])");
+    private static final int SHOWN_OF_A_KIND = 3;
+
+    @Mixin
+    private ScenarioChoice choice = new ScenarioChoice();
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            defaultValue = "swarm",
+            description = "Scenario to run (default: ${DEFAULT-VALUE}).")
+    private String scenario = "swarm";
+
+    @Option(names = "--seeds", defaultValue = "500", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
+    private long seeds;
+
+    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
+    private long from;
+
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    private @Nullable Integer jobs;
+
+    @Option(names = "--time", description = "Start no more seeds after this time, such as 90s, 10m or 2h.")
+    private @Nullable String time;
+
+    @Option(
+            names = "--failures",
+            description = "Start no more seeds after this many failures. All lower seeds still finish.")
+    private @Nullable Integer failuresMax;
+
+    @Option(
+            names = "--stats",
+            description = "Print statistics of all runs, including faults that had no effect and situations that never "
+                    + "occurred.")
+    private boolean stats;
+
+    @Option(
+            names = "--shrink-seconds",
+            defaultValue = "20",
+            description = "Time limit for shrinking a failing plan; 0 disables shrinking (default: ${DEFAULT-VALUE}).")
+    private long shrinkSeconds;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            description = "Split the seeds into N shards and run shard I (default: from SIM_SHARD or the job "
+                    + "scheduler's environment).")
+    private @Nullable String shardAsked;
+
+    @Option(
+            names = "--results",
+            paramLabel = "DIR",
+            description = "Write the result of this shard to DIR, for 'merge'.")
+    private @Nullable Path results;
+
+    @Option(names = "--hashes", description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
+    private @Nullable Path hashes;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        PlanSource chosen = choice.find(scenario);
+        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+        Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
+        Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
+        Arguments.require(failuresMax == null || failuresMax > 0, "--failures must be at least 1, not " + failuresMax);
+        long deadline = time == null ? Long.MAX_VALUE : System.nanoTime() + nanos(time);
+        PrintWriter out = spec.commandLine().getOut();
+        Shard shard = Arguments.shard(shardAsked);
+        long first = from + shard.before(seeds);
+        long share = shard.share(seeds);
+        if (!shard.equals(Shard.ALL)) {
+            out.println("shard " + shard + ": " + share + " of " + seeds + " seeds, from " + first);
+        }
+
+        ProgressLine progress = new ProgressLine(share, spec.commandLine().getErr());
+        List<RunReport> failures = new ArrayList<>();
+        FailureKinds kinds = new FailureKinds();
+        BooleanSupplier goOn =
+                () -> System.nanoTime() < deadline && (failuresMax == null || failures.size() < failuresMax);
+        List<RunReport> reports = Fleet.run(chosen, first, share, threads, goOn, report -> {
+            Violation violation = report.violation();
+            if (violation != null) {
+                progress.clear();
+                failures.add(report);
+                int ofThisKind = kinds.add(report.plan(), violation);
+                if (ofThisKind <= SHOWN_OF_A_KIND || failuresMax != null) {
+                    out.println(Reproduction.of(report));
+                    out.println(Reproduction.draw(chosen.plan(report.plan().seed()), report.effects()));
+                    out.flush();
+                }
+            }
+            progress.done(failures.size());
+        });
+        progress.clear();
+        if (hashes != null) {
+            Files.write(
+                    hashes,
+                    reports.stream().map(r -> r.plan().seed() + " " + r.hash()).toList());
+        }
+        BatchReport batch = new BatchReport(chosen);
+        reports.forEach(batch::add);
+        if (stats) {
+            batch.printStats(out);
+        }
+        double seconds = progress.seconds();
+        batch.print(out, seconds);
+        kinds.print(out);
+        if (results != null) {
+            List<String> whole = ShardResult.batchOf(String.join(" ", choice.words(scenario)), from, seeds, shard);
+            ShardResult.of(whole, shard, seconds, reports, batch).write(results);
+        }
+        out.flush();
+        new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(chosen, kinds);
+        return failures.isEmpty() && batch.missing().isEmpty() ? 0 : 1;
+    }
+
+    private static long nanos(String duration) {
+        Matcher matcher = DURATION.matcher(duration);
+        Arguments.require(matcher.matches(), "--time must be a duration such as 90s, 10m or 2h, not '" + duration + "'");
+        long seconds = switch (matcher.group(2)) {
+            case "s" -> 1;
+            case "m" -> 60;
+            default -> 3600;
+        };
+        return Long.parseLong(matcher.group(1)) * seconds * 1_000_000_000L;
+    }
+}

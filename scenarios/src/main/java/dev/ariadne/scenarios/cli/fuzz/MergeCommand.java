@@ -1,0 +1,128 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Combines the results of shards into one report, and lists the missing shards. */
+@Command(
+        name = "merge",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Combines the results of shards into one report, and lists the missing shards.",
+            "",
+            "Write the results with 'fuzz --shard I/N --results DIR'.",
+            ""
+        })
+public final class MergeCommand implements Callable<Integer> {
+    private static final int FAILURES_SHOWN = 10;
+    private static final int INCOMPLETE = 3;
+
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Result files, or directories that contain them.")
+    private List<Path> paths = List.of();
+
+    @Option(
+            names = "--stats",
+            description = "Print statistics of all runs, including faults that had no effect and situations that never "
+                    + "occurred.")
+    private boolean stats;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        SortedMap<String, SortedMap<Integer, ShardResult>> batches = new TreeMap<>();
+        for (Path file : files()) {
+            ShardResult result = ShardResult.read(file);
+            ShardResult twin = batches.computeIfAbsent(String.join(" ", result.batch()), batch -> new TreeMap<>())
+                    .merge(result.shard().index(), result, MergeCommand::longer);
+            Arguments.require(
+                    twin.runs() != result.runs() || twin.hash().equals(result.hash()),
+                    file + ": shard " + result.shard() + " ran twice with different results; run 'prove "
+                            + result.batch().get(1) + "' to find the cause");
+        }
+        int code = 0;
+        for (SortedMap<Integer, ShardResult> shards : batches.values()) {
+            code = Math.max(code, report(List.copyOf(shards.values())) ? 0 : 1);
+            if (code == 0 && !missing(List.copyOf(shards.values())).isEmpty()) {
+                code = INCOMPLETE;
+            }
+        }
+        return code;
+    }
+
+    private List<Path> files() throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path path : paths) {
+            if (Files.isDirectory(path)) {
+                try (Stream<Path> all = Files.list(path)) {
+                    all.filter(file -> file.toString().endsWith(".tsv"))
+                            .sorted()
+                            .forEach(files::add);
+                }
+            } else {
+                files.add(path);
+            }
+        }
+        Arguments.require(!files.isEmpty(), paths.get(0) + ": the directory contains no shard results (*.tsv)");
+        return files;
+    }
+
+    private static ShardResult longer(ShardResult one, ShardResult other) {
+        return other.runs() > one.runs() ? other : one;
+    }
+
+    /** Prints the combined result, and returns true if the batch passed. */
+    private boolean report(List<ShardResult> shards) {
+        PrintWriter out = spec.commandLine().getOut();
+        List<String> names = shards.get(0).batch();
+        BatchReport batch = new BatchReport(ScenarioChoice.named(names.get(1)));
+        shards.forEach(shard -> shard.totals().forEach(batch::add));
+        List<String> failures =
+                shards.stream().flatMap(shard -> shard.failures().stream()).toList();
+        failures.stream().limit(FAILURES_SHOWN).forEach(out::println);
+        if (failures.size() > FAILURES_SHOWN) {
+            out.println("and " + (failures.size() - FAILURES_SHOWN) + " more");
+        }
+        if (stats) {
+            batch.printStats(out);
+        }
+        out.println("commit " + names.get(0) + ", " + shards.size() + " of " + names.get(4) + " shards");
+        missing(shards).forEach(line -> out.println("MISSING " + line));
+        batch.print(out, shards.stream().mapToDouble(ShardResult::seconds).max().orElse(0));
+        out.flush();
+        return failures.isEmpty() && batch.missing().isEmpty();
+    }
+
+    /** Lists the shards and seeds that have not run. */
+    private static List<String> missing(List<ShardResult> shards) {
+        List<String> missing = new ArrayList<>();
+        int count = shards.get(0).shard().count();
+        IntStream.rangeClosed(1, count)
+                .filter(index ->
+                        shards.stream().noneMatch(shard -> shard.shard().index() == index))
+                .forEach(index ->
+                        missing.add("shard " + index + "/" + count + "; run it with --shard " + index + "/" + count));
+        shards.stream()
+                .filter(shard -> shard.missing() > 0)
+                .forEach(shard -> missing.add(shard.missing() + " seeds of shard " + shard.shard()));
+        return missing;
+    }
+}

@@ -1,0 +1,128 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import com.google.common.base.Splitter;
+import com.google.common.hash.Hashing;
+import dev.ariadne.scenarios.run.Reproduction;
+import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.sim.harness.Shard;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of one shard of a batch. It is saved as a file, from which {@code merge} builds the report for the whole
+ * batch. The file has one line for each value, with tab-separated fields.
+ *
+ * @param batch identifies the batch, and is the same for all shards: commit, scenario, first seed, number of seeds,
+ *     number of shards
+ * @param runs the number of seeds that the shard has run; fewer than its share if it was stopped
+ * @param hash a hash of the hashes of all its runs
+ * @param failures the printed failures, in order of seeds
+ * @param totals the lines of its {@link BatchReport}
+ */
+record ShardResult(
+        List<String> batch,
+        Shard shard,
+        long runs,
+        String hash,
+        double seconds,
+        List<String> failures,
+        List<List<String>> totals) {
+    private static final String HEAD = "ariadne-shard\t1";
+
+    static List<String> batchOf(String scenario, long from, long seeds, Shard shard) {
+        return List.of(Reproduction.commit(), scenario, Long.toString(from), Long.toString(seeds), "" + shard.count());
+    }
+
+    static ShardResult of(
+            List<String> batch, Shard shard, double seconds, List<RunReport> reports, BatchReport totals) {
+        String hashes = String.join("\n", reports.stream().map(RunReport::hash).toList());
+        return new ShardResult(
+                batch,
+                shard,
+                reports.size(),
+                Hashing.sha256()
+                        .hashString(hashes, StandardCharsets.UTF_8)
+                        .toString()
+                        .substring(0, 16),
+                seconds,
+                reports.stream()
+                        .filter(report -> report.violation() != null)
+                        .map(Reproduction::of)
+                        .toList(),
+                totals.toLines());
+    }
+
+    long from() {
+        return Long.parseLong(batch.get(2));
+    }
+
+    long seeds() {
+        return Long.parseLong(batch.get(3));
+    }
+
+    /** Returns the number of the shard's seeds that were not run. */
+    long missing() {
+        return shard.share(seeds()) - runs;
+    }
+
+    /** Writes the file atomically, so that a killed shard is missing rather than incomplete. */
+    Path write(Path folder) throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.add(HEAD);
+        lines.add("batch\t" + String.join("\t", batch));
+        lines.add("shard\t" + shard);
+        lines.add("runs\t" + runs);
+        lines.add("hash\t" + hash);
+        lines.add("seconds\t" + seconds);
+        failures.forEach(
+                failure -> lines.add("failure\t" + failure.replace("\t", " ").replaceAll("\\R", "\t")));
+        totals.forEach(total -> lines.add("total\t" + String.join("\t", total)));
+        Files.createDirectories(folder);
+        String name = batch.get(1).replaceAll("[^\\w.-]", "-") + "-" + from() + "+" + seeds() + "-" + shard.index()
+                + "-of-" + shard.count() + ".tsv";
+        Path half = Files.createTempFile(folder, name, ".half");
+        Files.write(half, lines);
+        return Files.move(
+                half, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** @throws UsageException if the file is not a shard result */
+    static ShardResult read(Path file) throws IOException {
+        List<String> lines = Files.readAllLines(file);
+        if (lines.isEmpty() || !lines.get(0).equals(HEAD)) {
+            throw new UsageException(file + ": not a shard result, which must begin with '" + HEAD.replace('\t', ' ')
+                    + "'; 'fuzz --shard I/N --results DIR' writes them");
+        }
+        try {
+            return new ShardResult(
+                    all("batch", lines).get(0),
+                    Shard.parse(one("shard", lines)),
+                    Long.parseLong(one("runs", lines)),
+                    one("hash", lines),
+                    Double.parseDouble(one("seconds", lines)),
+                    all("failure", lines).stream()
+                            .map(failure -> String.join(System.lineSeparator(), failure))
+                            .toList(),
+                    all("total", lines));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new UsageException(file + ": damaged (" + e.getMessage() + "); run the shard again");
+        }
+    }
+
+    private static String one(String name, List<String> lines) {
+        return all(name, lines).get(0).get(0);
+    }
+
+    private static List<List<String>> all(String name, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(name + "\t"))
+                .map(line -> Splitter.on('\t').splitToList(line.substring(name.length() + 1)))
+                .toList();
+    }
+}

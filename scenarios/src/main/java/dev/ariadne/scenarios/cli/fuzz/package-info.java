@@ -1,0 +1,7 @@
+/** The commands that search for failures and explain them: {@code fuzz}, {@code replay}, {@code merge}, {@code campaign} and {@code power-loss}. */
+@Internal
+@NullMarked
+package dev.ariadne.scenarios.cli.fuzz;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.ariadne.scenarios.cli.support;
+
+import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanFormatException;
+import dev.ariadne.sim.nemesis.PlanText;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Validates and resolves arguments that several commands share. Invalid input causes a {@link UsageException}. */
+public final class Arguments {
+    private Arguments() {}
+
+    /** Reports the message as a usage error unless the condition holds. */
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new UsageException(message);
+        }
+    }
+
+    /** Returns the requested shard, or else the one that the job scheduler's environment selects. */
+    public static Shard shard(@Nullable String requested) {
+        try {
+            return requested == null ? Shard.of(System.getenv()) : Shard.parse(requested);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException((requested == null ? "" : "--shard: ") + e.getMessage());
+        }
+    }
+
+    /** Finds one of the key-value store's scenarios by name. */
+    public static Scenario scenario(String name) {
+        try {
+            return Scenario.named(name);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads a saved plan. */
+    public static Plan readPlan(Path file) {
+        try {
+            return PlanText.read(file);
+        } catch (PlanFormatException e) {
+            throw new UsageException(file + ": " + e.getMessage());
+        } catch (IOException e) {
+            throw new UsageException("cannot read the plan " + file + ": " + FileErrors.reason(e));
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/** Options, argument checks and progress output that several commands share. */
+@Internal
+@NullMarked
+package dev.ariadne.scenarios.cli.support;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;

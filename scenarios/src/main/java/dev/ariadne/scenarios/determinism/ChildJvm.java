@@ -1,0 +1,93 @@
+package dev.ariadne.scenarios.determinism;
+
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.sim.harness.Excerpt;
+import dev.ariadne.sim.harness.Excerpt.Stretch;
+import dev.ariadne.sim.harness.Fingerprint;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Runs seeds in a separate JVM. That JVM stays alive until it is closed, so behaviour that is specific to it can be
+ * examined again.
+ */
+final class ChildJvm implements RunEnvironment {
+    private final Process process;
+    private final BufferedReader in;
+    private final PrintWriter out;
+
+    /**
+     * Starts a JVM.
+     *
+     * @param home the JDK's home directory
+     * @throws UsageException if there is no JVM
+     */
+    ChildJvm(Path home, List<String> scenario, List<String> options) throws IOException {
+        Path java = home.resolve("bin/java");
+        if (!Files.isExecutable(java)) {
+            throw new UsageException("--jvm must be the home directory of a JDK, but there is no " + java);
+        }
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:+UseParallelGC"));
+        command.addAll(options);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Launcher.MAIN_CLASS, "twin"));
+        command.addAll(scenario);
+        process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+        in = process.inputReader();
+        out = new PrintWriter(process.outputWriter(), true);
+    }
+
+    @Override
+    public List<Fingerprint> run(Seeds seeds, int threads, Consumer<Fingerprint> onEach) throws IOException {
+        out.println("run " + seeds.from() + " " + seeds.count() + " " + seeds.reversed() + " " + threads);
+        List<Fingerprint> all = new ArrayList<>();
+        for (long i = 0; i < seeds.count(); i++) {
+            Fingerprint next = Fingerprint.parse(line());
+            onEach.accept(next);
+            all.add(next);
+        }
+        all.sort(Comparator.comparingLong(Fingerprint::seed));
+        return all;
+    }
+
+    @Override
+    public Excerpt excerpt(long seed, Stretch stretch) throws IOException {
+        out.println("excerpt " + seed + " " + stretch.from() + " " + stretch.to() + " " + stretch.isDetailed());
+        Fingerprint whole = Fingerprint.parse(line());
+        List<Excerpt.Line> lines = new ArrayList<>();
+        for (int left = Integer.parseInt(line()); left > 0; left--) {
+            String[] words = line().split(" ", 4);
+            List<String> stack = new ArrayList<>();
+            for (int frames = Integer.parseInt(words[2]); frames > 0; frames--) {
+                stack.add(line());
+            }
+            long hash = HexFormat.fromHexDigitsToLong(words[1]);
+            lines.add(new Excerpt.Line(Long.parseLong(words[0]), hash, words[3], stack));
+        }
+        return new Excerpt(whole, lines);
+    }
+
+    private String line() throws IOException {
+        String line = in.readLine();
+        if (line == null) {
+            throw new IOException("the other JVM has ended");
+        }
+        return line;
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.ariadne.scenarios.determinism;
+
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.ProgressLine;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
+import dev.ariadne.scenarios.run.Run;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Checks that seeds are deterministic, and shows where two runs diverge. */
+@Command(
+        name = "prove",
+        description = {
+            "Checks that seeds are deterministic, and shows where two runs diverge.",
+            "",
+            "Runs all seeds and compares their trace hashes with those of further runs: again in this "
+                    + "JVM, in reverse order on one thread, in a fresh JVM in which all identity hash codes are "
+                    + "equal, and on the JDK given with --jvm. If hashes differ, the command prints the first trace"
+                    + " record that differs.",
+            "",
+            "Exit codes: 0 all runs match, 1 some differ, 2 usage error.",
+            ""
+        })
+public final class ProveCommand implements Callable<Integer> {
+    @Mixin
+    private ScenarioChoice choice = new ScenarioChoice();
+
+    @Parameters(index = "0", arity = "0..1", defaultValue = "swarm", description = "Scenario to run (default: swarm).")
+    private String scenario = "swarm";
+
+    @Option(names = "--seeds", defaultValue = "1000", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
+    private long seeds;
+
+    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
+    private long from;
+
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    private @Nullable Integer jobs;
+
+    @Option(names = "--jvm", paramLabel = "HOME", description = "Also compare with the JDK in this directory.")
+    private @Nullable Path jvm;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        PlanSource chosen = choice.find(scenario);
+        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+        Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
+        Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
+        PrintWriter out = spec.commandLine().getOut();
+        ProgressLine progress = new ProgressLine(
+                seeds * (jvm == null ? 4 : 5), spec.commandLine().getErr());
+        Path home = Path.of(System.getProperty("java.home"));
+        List<String> hashesAlike = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");
+        try (RunEnvironment here = here(chosen);
+                RunEnvironment fresh = new ChildJvm(home, choice.words(scenario), hashesAlike);
+                RunEnvironment other = jvm == null ? null : new ChildJvm(jvm, choice.words(scenario), List.of())) {
+            DeterminismCheck proof = new DeterminismCheck(here, new Seeds(from, seeds, false), threads, progress, out);
+            out.printf(Locale.ROOT, "%s, %s%n", scenario, proof.begin());
+            proof.compare("again", here, false, threads);
+            proof.compare("the other way round, one at a time", here, true, 1);
+            proof.compare("in a fresh JVM", fresh, false, threads);
+            if (other != null) {
+                proof.compare("on " + jvm, other, false, threads);
+            }
+            return proof.end() ? 0 : 1;
+        }
+    }
+
+    /** Runs the seeds of a scenario in this JVM. */
+    static RunEnvironment here(PlanSource scenario) {
+        return new CurrentJvm((seed, trace) ->
+                String.valueOf(Run.of(scenario.plan(seed), trace).violation()));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.ariadne.scenarios.planted;
+
+import com.google.common.base.Joiner;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.planted.PlantedBug.Kind;
+import dev.ariadne.scenarios.planted.PlantedBugResult.First;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Plants known bugs one at a time, and shows which oracle finds each. */
+@Command(
+        name = "bugs",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Plants known bugs one at a time, and shows which oracle finds each.",
+            "",
+            "Each bug is a patch in scenarios/bugs, which is applied to a copy of the sources. The "
+                    + "command runs several ranges of seeds, and stops each range at its first failure. Some "
+                    + "patches are benign and must cause no failure. Others break determinism, which 'prove' must "
+                    + "detect. Results are saved by commit and reused.",
+            "",
+            "Exit codes: 0 all results are as expected, 1 some are not, 2 usage error.",
+            ""
+        })
+public final class BugsCommand implements Callable<Integer> {
+    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Patches to plant (default: all).")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--scenario", description = "Scenario to run (default: the one that each patch names).")
+    private @Nullable String scenario;
+
+    @Option(names = "--ranges", description = "Number of seed ranges (default: 5, or 1 for benign patches).")
+    private @Nullable Integer ranges;
+
+    @Option(names = "--seeds", description = "Number of seeds in each range (default: 600, or 500 for benign patches).")
+    private @Nullable Long seeds;
+
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    private @Nullable Integer jobs;
+
+    @Option(names = "--results", description = "Directory for the results (default: scenarios/target/bugs-results).")
+    private @Nullable Path results;
+
+    @Option(names = "--markdown", description = "Only print the saved results of this commit, as Markdown.")
+    private boolean markdown;
+
+    @Option(names = "--check", description = "Only check that every patch still applies.")
+    private boolean check;
+
+    @Option(names = "--proofs", description = "Only replay the saved plan of each bug, with and without the bug.")
+    private boolean proofs;
+
+    @Option(names = "--save-plans", description = "Save a shrunk plan for each bug that is found and has no plan yet.")
+    private boolean savePlans;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Arguments.require(jobs == null || jobs > 0, "--jobs must be at least 1, not " + jobs);
+        Arguments.require(seeds == null || seeds > 0, "--seeds must be at least 1, not " + seeds);
+        Arguments.require(ranges == null || ranges > 0, "--ranges must be at least 1, not " + ranges);
+        Checkout checkout = Checkout.ofThisProgram();
+        List<PlantedBug> bugs = choose(PlantedBug.all(checkout.bugs()));
+        if (check) {
+            return check(checkout, bugs);
+        } else if (proofs) {
+            return prove(checkout, bugs);
+        }
+        return markdown ? show(checkout, bugs) : run(checkout, bugs);
+    }
+
+    private List<PlantedBug> choose(List<PlantedBug> all) {
+        TreeMap<String, PlantedBug> byName = new TreeMap<>();
+        all.forEach(bug -> byName.put(bug.name(), bug));
+        for (String name : names) {
+            Arguments.require(
+                    byName.containsKey(name),
+                    "unknown bug '" + name + "'; the bugs are "
+                            + Joiner.on(", ").join(byName.keySet()));
+        }
+        Scenario forAll = scenario == null ? null : Arguments.scenario(scenario);
+        return all.stream()
+                .filter(bug -> names.isEmpty() || names.contains(bug.name()))
+                .map(bug -> forAll == null ? bug : bug.in(forAll))
+                .toList();
+    }
+
+    private int check(Checkout checkout, List<PlantedBug> bugs) throws IOException {
+        for (PlantedBug bug : bugs) {
+            checkout.check(bug);
+        }
+        out().println("all " + bugs.size() + " patches apply");
+        return 0;
+    }
+
+    private int prove(Checkout checkout, List<PlantedBug> bugs) throws IOException {
+        int wrong = 0;
+        for (PlantedBug bug : bugs) {
+            if (bug.hasPlan()) {
+                PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug));
+                String objection = SavedPlanCheck.objection(bug, bug.plan(), planted);
+                out().println(bug.name() + ": " + (objection == null ? "proved" : objection));
+                out().flush();
+                wrong += objection == null ? 0 : 1;
+            }
+        }
+        return wrong == 0 ? 0 : 1;
+    }
+
+    // Running the planted bugs.
+
+    private int run(Checkout checkout, List<PlantedBug> bugs) throws IOException {
+        String commit = checkout.commit();
+        boolean isChanged = commit.endsWith("-dirty");
+        BugResults kept = isChanged ? BugResults.ofChangedTree() : BugResults.of(folder(checkout), commit);
+        if (isChanged) {
+            spec.commandLine()
+                    .getErr()
+                    .println("ariadne: results will not be saved, because the working tree has uncommitted changes");
+        }
+        List<PlantedBugResult> all = new ArrayList<>();
+        int broken = 0;
+        BugTable.head(out());
+        for (PlantedBug bug : bugs) {
+            try {
+                if (BugHunt.hunts(bug.kind())) {
+                    all.add(run(checkout, bug, kept));
+                }
+            } catch (UsageException e) {
+                broken++; // Continue with the remaining bugs.
+                spec.commandLine().getErr().println("ariadne: " + e.getMessage());
+            }
+        }
+        out().println();
+        out().println(BugTable.sum(all) + (broken == 0 ? "" : ", " + broken + " could not be run"));
+        return broken == 0 && all.stream().allMatch(PlantedBugResult::isAsExpected) ? 0 : 1;
+    }
+
+    private PlantedBugResult run(Checkout checkout, PlantedBug bug, BugResults kept) throws IOException {
+        BugHunt hunt = new BugHunt(ranges, seeds, jobs);
+        PlantedBugResult before = kept.find(bug, hunt.seeds(bug), hunt.ranges(bug));
+        if (before != null && !savesPlan(bug)) {
+            BugTable.line(out(), before);
+            return before;
+        }
+        PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug));
+        PlantedBugResult caught = before == null ? hunt.run(bug, planted) : before;
+        if (before == null) {
+            kept.add(caught);
+        }
+        BugTable.line(out(), caught);
+        if (savesPlan(bug)) {
+            savePlan(caught, planted);
+        }
+        return caught;
+    }
+
+    private boolean savesPlan(PlantedBug bug) {
+        return savePlans && bug.kind() == Kind.BUG;
+    }
+
+    private Path folder(Checkout checkout) {
+        return results == null ? checkout.results() : results;
+    }
+
+    /** Saves the first plan that shrinks well, among the seeds in which an expected oracle found the bug. */
+    private void savePlan(PlantedBugResult caught, PlantedJvm planted) throws IOException {
+        PlantedBug bug = caught.bug();
+        if (bug.hasPlan() && SavedPlanCheck.objection(bug, bug.plan(), planted) == null) {
+            return;
+        }
+        for (int range = 0; range < caught.ranges().size(); range++) {
+            First first = caught.ranges().get(range);
+            if (bug.expected().contains(first.oracle())) {
+                String said = SavedPlanCheck.save(bug, range * caught.seeds() + first.ordinal(), planted);
+                out().println("  " + said);
+                out().flush();
+                if (said.endsWith("is saved")) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private int show(Checkout checkout, List<PlantedBug> bugs) throws IOException {
+        String commit = checkout.commit().replace("-dirty", "");
+        BugResults kept = BugResults.of(folder(checkout), commit);
+        BugHunt hunt = new BugHunt(ranges, seeds, jobs);
+        List<PlantedBugResult> all = new ArrayList<>();
+        for (PlantedBug bug : bugs) {
+            PlantedBugResult caught = kept.find(bug, hunt.seeds(bug), hunt.ranges(bug));
+            if (caught != null) {
+                all.add(caught);
+            }
+        }
+        BugTable.markdown(out(), all);
+        out().println();
+        out().println("On " + commit + ": " + BugTable.sum(all) + ".");
+        return 0;
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.ariadne.scenarios.planted;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.scenarios.run.UsageException;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/**
+ * The source tree from which this program was built, and patched copies of it. Only the folder of copies is ever
+ * written to, and a build may delete that folder.
+ *
+ * @param root the folder that contains the modules
+ */
+public record Checkout(Path root) {
+    /** Returns the checkout from which this class was compiled. */
+    public static Checkout ofThisProgram() {
+        try {
+            Path classes = Path.of(Checkout.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            Path root = classes.resolve("../../..").normalize();
+            if (classes.endsWith("scenarios/target/classes") && Files.isDirectory(root.resolve("scenarios/bugs"))) {
+                return new Checkout(root);
+            }
+            throw new UsageException("planted bugs need the sources, and " + classes + " is not within a checkout");
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the folder of the patches. */
+    public Path bugs() {
+        return root.resolve("scenarios/bugs");
+    }
+
+    /** Returns the folder of their results, which a build may delete. */
+    Path results() {
+        return root.resolve("scenarios/target/bugs-results");
+    }
+
+    /** Returns the abbreviated current commit, with a mark if there are uncommitted changes. */
+    String commit() throws IOException {
+        Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (exitOf(git) != 0) {
+            throw new UsageException(
+                    "results are saved by commit, but git cannot identify the current commit: " + said);
+        }
+        return said;
+    }
+
+    /** @throws UsageException if the patch does not apply to the current sources */
+    void check(PlantedBug bug) throws IOException {
+        git(bug, "--check");
+    }
+
+    /**
+     * Compiles a patched copy of the modules that a bug changes.
+     *
+     * @return the class folders to prepend to the class path
+     * @throws UsageException if the patch does not apply, or the result does not compile
+     */
+    List<Path> plant(PlantedBug bug) throws IOException {
+        Path copy = root.resolve("scenarios/target/bugs").resolve(bug.name());
+        if (Files.exists(copy)) {
+            MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+        for (String module : bug.modules()) {
+            copy(Path.of(module, "src/main/java"), copy);
+        }
+        git(bug, "--directory=" + root.relativize(copy));
+        List<Path> classes = new ArrayList<>();
+        for (String module : bug.modules()) {
+            classes.add(compile(bug, copy.resolve(module), classes));
+        }
+        return classes;
+    }
+
+    private void copy(Path sources, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(root.resolve(sources))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path target = to.resolve(root.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.copy(file, target);
+            }
+        }
+    }
+
+    private void git(PlantedBug bug, String option) throws IOException {
+        Process git = new ProcessBuilder(
+                        "git",
+                        "apply",
+                        "--whitespace=nowarn",
+                        option,
+                        bug.patch().toString())
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (exitOf(git) != 0) {
+            throw new UsageException(
+                    bug.patch() + " does not apply: " + said.lines().findFirst().orElse("git gave no reason"));
+        }
+    }
+
+    public static int exitOf(Process process) {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            process.destroy();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private static Path compile(PlantedBug bug, Path module, List<Path> before) throws IOException {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new UsageException("planting bugs needs a JDK, and this Java has no compiler");
+        }
+        Path classes = Files.createDirectories(module.resolve("classes"));
+        List<String> options =
+                List.of("-proc:none", "-nowarn", "-implicit:none", "-cp", classPath(before), "-d", classes.toString());
+        StringWriter said = new StringWriter();
+        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
+                Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+            List<Path> sources =
+                    files.filter(file -> file.toString().endsWith(".java")).toList();
+            boolean compiles = compiler.getTask(
+                            said, manager, null, options, null, manager.getJavaFileObjectsFromPaths(sources))
+                    .call();
+            if (!compiles) {
+                throw new UsageException(bug.patch() + " does not compile: "
+                        + said.toString().lines().findFirst().orElse(""));
+            }
+        }
+        return classes;
+    }
+
+    /** Returns the given folders, followed by this program's class path. */
+    static String classPath(List<Path> front) {
+        StringBuilder path = new StringBuilder();
+        front.forEach(folder -> path.append(folder).append(File.pathSeparator));
+        return path + System.getProperty("java.class.path");
+    }
+}

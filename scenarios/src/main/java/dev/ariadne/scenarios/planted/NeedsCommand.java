@@ -1,0 +1,54 @@
+package dev.ariadne.scenarios.planted;
+
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.nemesis.Plan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * Prints the oracle that a plan violates, as a whole and without each of its faults. {@link SavedPlanCheck} runs it with each
+ * bug planted.
+ */
+@Command(
+        name = "needs",
+        hidden = true,
+        description = "Prints the oracle that a plan violates, and the result without each of its faults.")
+public final class NeedsCommand implements Callable<Integer> {
+    /**
+     * The prefix of each result line. The first line is for the whole plan, and each further line omits one fault, in
+     * order.
+     */
+    static final String ANSWER = "fails: ";
+
+    @Parameters(description = "The plan.")
+    private Path file = Path.of("");
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Plan plan = Arguments.readPlan(file);
+        say(plan);
+        for (int fault = 0; fault < plan.faults().size(); fault++) {
+            say(SavedPlanCheck.without(plan, fault));
+        }
+        return 0;
+    }
+
+    private void say(Plan plan) {
+        PrintWriter out = spec.commandLine().getOut();
+        Violation violation = Run.violation(plan, Long.MAX_VALUE, () -> false);
+        out.println(ANSWER + (violation == null ? "" : violation.oracle()));
+        out.flush();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.ariadne.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.scenarios.cli.check.CheckCommand;
+import dev.ariadne.scenarios.run.Launcher;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class MainTest {
+    private static final Pattern VERSION =
+            Pattern.compile("ariadne-?[a-z-]*(?:</artifactId>\\s*<version>|:)([0-9][^<\"]*)");
+
+    @Test
+    void child_jvms_start_this_main_class() {
+        assertThat(Launcher.MAIN_CLASS).isEqualTo(Main.class.getName());
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void the_former_command_classes_accept_the_same_options() {
+        Map<Object, Object> former = Map.of(
+                new dev.ariadne.scenarios.run.Main(), new Main(),
+                new dev.ariadne.scenarios.run.CheckCommand(), new CheckCommand(),
+                new dev.ariadne.scenarios.run.DemoCommand(), new DemoCommand());
+        former.forEach((old, current) -> assertThat(new CommandLine(old).getUsageMessage())
+                .isEqualTo(new CommandLine(current).getUsageMessage()));
+    }
+
+    @Test
+    void only_the_requested_command_is_loaded() {
+        Map<String, CommandLine> all = Main.commandLine().getSubcommands();
+        assertThat(all).hasSizeGreaterThan(15);
+        all.keySet().stream()
+                .filter(name -> !name.equals("help"))
+                .forEach(name ->
+                        assertThat(Main.commandLine(name).getSubcommands()).containsOnlyKeys(name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "--help", "-h"})
+    void help_lists_all_commands(String asked) {
+        String all = Main.commandLine().getUsageMessage();
+        StringWriter said = new StringWriter();
+        int code = Main.commandLine(asked).setOut(new PrintWriter(said, true)).execute(asked);
+        assertThat(code).isZero();
+        assertThat(said.toString()).isEqualTo(all).contains("  fuzz ", "  snapshot ");
+    }
+
+    @Test
+    void the_list_of_commands_has_whole_sentences() {
+        Main.commandLine().getSubcommands().forEach((name, command) -> {
+            CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+            if (!usage.hidden() && !name.equals("help")) {
+                assertThat(usage.description()[0]).as(name).endsWith(".").hasSizeLessThan(98);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "README.md",
+                "pom.xml",
+                "bom/pom.xml",
+                "raft/pom.xml",
+                "template/pom.xml",
+                "template/build.gradle.kts",
+                "docs/install.md",
+                "docs/examples/pom.xml",
+                "docs/tutorial/pom.xml"
+            })
+    void all_version_strings_match_the_program_version(String file) throws IOException {
+        Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));
+        assertThat(named.find()).isTrue();
+        assertThat("Ariadne " + named.group(1)).isEqualTo(Launcher.VERSION);
+    }
+}

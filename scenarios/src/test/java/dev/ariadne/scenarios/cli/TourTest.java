@@ -1,0 +1,78 @@
+package dev.ariadne.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TourTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    @Tag("live")
+    void tour_finds_the_bug_replays_it_and_passes_after_the_fix() throws IOException {
+        String report = tour(0);
+        Path server = TourProject.in(directory).server();
+        List<String> source = new ArrayList<>(Files.readAllLines(server));
+        int write = 1 + source.indexOf(find("(?m)^( +notes\\.write\\(.*)", String.join("\n", source)));
+        assertThat(report).contains("notes.txt", "never synced", "NoteServer.java:" + write, "Fix the bug");
+        assertThat(report.lines()).hasSizeLessThan(60);
+        assertThat(Path.of("..").resolve(find("Page: +(\\S+)", report)))
+                .content()
+                .contains("notes.txt");
+
+        String replay =
+                tour(0, find("Replay: \\./ariadne tour --dir '.*' (.*)", report).split(" "));
+        String hash = "Trace: .*(hash \\p{XDigit}{16})";
+        assertThat(find(hash, replay)).isEqualTo(find(hash, report));
+
+        source.add(write, "notes.getFD().sync();");
+        Files.write(server, source);
+        assertThat(tour(0, "-Dsim.seeds=5")).contains("5 seeds passed").doesNotContain("Fix the bug");
+    }
+
+    @Test
+    void compile_error_is_reported_in_one_line() throws IOException {
+        Path server = TourProject.in(directory).server();
+        Files.writeString(server, "package notes;\nclass NoteServer {");
+        assertThat(tour(2).lines().filter(line -> line.startsWith("ariadne: ")))
+                .singleElement()
+                .asString()
+                .startsWith("ariadne: " + server + ":2: ")
+                .endsWith("delete " + directory + " to start again");
+    }
+
+    @Test
+    void directory_with_other_files_is_left_alone() throws IOException {
+        Path own = Files.writeString(directory.resolve("pom.xml"), "mine");
+        assertThat(tour(2)).hasLineCount(1).contains(directory + " is not empty", "--dir");
+        assertThat(own).hasContent("mine");
+    }
+
+    private String tour(int expectedStatus, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("tour", "--dir", directory.toString()));
+        arguments.addAll(List.of(options));
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        int status = Main.commandLine("tour").setOut(out).setErr(out).execute(arguments.toArray(new String[0]));
+        assertThat(status).as(text.toString()).isEqualTo(expectedStatus);
+        return text.toString();
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in:%n%s", pattern, text).isTrue();
+        return matcher.group(1);
+    }
+}

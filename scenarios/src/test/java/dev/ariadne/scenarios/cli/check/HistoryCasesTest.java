@@ -1,0 +1,64 @@
+package dev.ariadne.scenarios.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Runs {@code check} on small, realistic histories and compares its output with the expected one. */
+class HistoryCasesTest {
+    private static final Path CASES = Path.of(System.getProperty("checker.histories", "no property checker.histories"))
+            .resolve("../../cases/histories")
+            .normalize();
+
+    private static final String TABLE = """
+        pairs.edn                  | register       | 0 | values are pairs [key value]
+        queue-one-empty-answer.edn | fifo-queue     | 0 | linearizable
+        queue-control.edn          | fifo-queue     | 0 | linearizable
+        named-clients.edn          | register       | 1 | process :b completes :read with 7
+        empty.edn                  | register       | 2 | no operation
+        failed-later.edn           | register       | 1 | value never written
+        text-for-number.edn        | register       | 1 | 4 was written as a number, by process 0's write 4, and read as text
+        times-go-back.jsonl        | register       | 1 | warning: times go back
+        times-go-back.jsonl        | register --by-time | 0 | linearizable
+        history.txt                | register       | 0 | operations 3
+        store                      | register       | 0 | operations 1
+        test.jepsen                | register       | 2 | give history.edn
+        history.edn.gz             | register       | 0 | operations 1
+        list-append.edn            | multi-register | 2 | append
+        call-and-return.json       | key-value      | 0 | operations 2
+        """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = TABLE)
+    void check_gives_the_expected_result(String file, String arguments, int exitCode, String words) {
+        assumeTrue(Files.exists(CASES), "no cases: there is no " + CASES);
+        StringWriter out = new StringWriter();
+        CommandLine line = new CommandLine(new CheckCommand())
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(out, true));
+        String[] all = Stream.concat(
+                        Stream.of(CASES.resolve(file).toString(), "--model"), Stream.of(arguments.split(" ")))
+                .toArray(String[]::new);
+        assertThat(line.execute(all)).as(out.toString()).isEqualTo(exitCode);
+        assertThat(out.toString()).contains(words).doesNotContain("failed operation took effect");
+    }
+
+    @Test
+    void every_case_is_tried() throws IOException {
+        assumeTrue(Files.exists(CASES), "no cases: there is no " + CASES);
+        List<String> lines = Files.readAllLines(CASES.resolve("expected.tsv"));
+        assertThat(lines.subList(1, lines.size()))
+                .allSatisfy(line -> assertThat(TABLE).contains(line.substring(0, line.indexOf('\t')) + " "));
+    }
+}
