@@ -31,6 +31,7 @@
     <module>kvstore</module>
     <module>sim/agent</module>
     <module>sim</module>
+    <module>sim/kafka</module>
     <module>checker</module>
     <module>scenarios</module>
   </modules>
