@@ -139,7 +139,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs the benchmarks instead of the tests. Pass JMH's arguments in -Dbench; see docs/raft.md. -->
+    <!-- Runs the benchmarks instead of the tests. Pass JMH's arguments in -Dbench; see docs/benchmarks.md. -->
     <profile>
       <id>bench</id>
       <properties>

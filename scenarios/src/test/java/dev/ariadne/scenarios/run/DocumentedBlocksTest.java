@@ -36,16 +36,16 @@ class DocumentedBlocksTest {
     /** Diagrams, output that differs in every real run, and commands that were run manually to record their output. */
     private static final List<String> BY_HAND = List.of("drawing", "example", "by hand");
 
-    /** All tests by their names. */
+    /** Maps the name of each test class to its source file. */
     private static final Map<String, Path> SOURCES = sources();
 
     /**
      * The test or script that runs a block or verifies its output, or the reason that none does. A block is identified
      * by its page and its beginning.
      */
-    private record Runner(String page, String begin, String who) {
+    private record Runner(String page, String prefix, String verifier) {
         boolean runs(DocumentedBlock block) {
-            return block.page().equals(page) && block.text().startsWith(begin);
+            return block.page().equals(page) && block.text().startsWith(prefix);
         }
     }
 
@@ -64,6 +64,10 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/conformance | by hand
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
+                    benchmarks.md | mvn -q -pl raft -Pbench | by hand
+                    benchmarks.md | mvn -P mutation | by hand
+                    benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
+                    benchmarks.md | .ci/conformance | by hand
                     bugs.md | git apply | ExplainedBugsTest
                     bugs.md | summary: | PlantedBugTest
                     checking.md | @SimTest | RecordedHistoryTest
@@ -76,7 +80,6 @@ class DocumentedBlocksTest {
                     checking.md | mvn test | FuzzTest
                     clusters.md | .ci/examples | .ci/run
                     clusters.md |  | TemplateTest
-                    compatibility.md | .ci/conformance | by hand
                     compatibility.md | .ci/examples | .ci/run
                     compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
@@ -111,10 +114,8 @@ class DocumentedBlocksTest {
                     operations.md | 2026-11-22T16:00 | example
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
-                    raft.md | mvn -q -pl raft -Pbench | by hand
                     raft.md | mvn -P mutation | by hand
                     raft.md |  | NotesNodeTest
-                    real.md | mvn -f scenarios/jetcd.xml | by hand
                     security.md | Access access | RaftexampleTest
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
@@ -159,19 +160,19 @@ class DocumentedBlocksTest {
                         .ifPresentOrElse(used::add, () -> unknown.add(block));
             }
         }
-        assertThat(unknown).as("blocks of which nobody knows whether they work").isEmpty();
-        assertThat(RUNNERS).as("of blocks that are no more").containsExactlyInAnyOrderElementsOf(used);
+        assertThat(unknown).as("blocks that are missing from RUNNERS").isEmpty();
+        assertThat(RUNNERS).as("entries of RUNNERS that match no block").containsExactlyInAnyOrderElementsOf(used);
     }
 
     @Test
     void every_listed_runner_exists() throws IOException {
         for (Runner runner : RUNNERS) {
-            if (runner.who().startsWith(".ci/")) {
-                assertThat(TOP.resolve(runner.who())).isExecutable();
-            } else if (runner.who().equals(NOT_RUN)) {
-                assertThat(section(runner)).as("%s, to its readers", runner).contains(NOT_RUN);
-            } else if (!BY_HAND.contains(runner.who())) {
-                assertThat(SOURCES).containsKey(runner.who());
+            if (runner.verifier().startsWith(".ci/")) {
+                assertThat(TOP.resolve(runner.verifier())).isExecutable();
+            } else if (runner.verifier().equals(NOT_RUN)) {
+                assertThat(section(runner)).as("the section of %s must say that it is not run", runner).contains(NOT_RUN);
+            } else if (!BY_HAND.contains(runner.verifier())) {
+                assertThat(SOURCES).containsKey(runner.verifier());
             }
         }
     }
@@ -182,7 +183,7 @@ class DocumentedBlocksTest {
                 .filter(each -> each.endsWith(runner.page()))
                 .findFirst()
                 .orElseThrow());
-        int at = page.indexOf(runner.begin());
+        int at = page.indexOf(runner.prefix());
         int end = page.indexOf(HEADING, at);
         return page.substring(page.lastIndexOf(HEADING, at), end < 0 ? page.length() : end);
     }

@@ -38,15 +38,15 @@ class DocumentedCommandsTest {
         Map<String, String> reasons = new LinkedHashMap<>();
         reasons.put(
                 "(campaign|bench|torture|prove|bugs|power-loss)\\b.*",
-                "takes minutes; tests of its own run it smaller");
-        reasons.put("fuzz( .*)?", "takes minutes; ScenarioTest plays seeds of all scenarios");
-        reasons.put("demo.*", "goes on until it is ended; DemoPageTest clicks through its page");
-        reasons.put("(node|backup|restore|snapshot|wal)\\b.*", "needs machines; http.md and security.md run the same");
-        reasons.put("\\w+", "is named in a sentence");
-        reasons.put(".* --shrink .*", "needs a seed that fails; ExplainedBugsTest cuts one down");
+                "takes minutes; its own tests run a smaller version");
+        reasons.put("fuzz( .*)?", "takes minutes; ScenarioTest runs seeds of all scenarios");
+        reasons.put("demo.*", "runs until it is stopped; DemoPageTest clicks through its page");
+        reasons.put("(node|backup|restore|snapshot|wal)\\b.*", "needs several hosts; the tests of http.md and security.md run equivalent commands");
+        reasons.put("\\w+", "is only a command name in a sentence");
+        reasons.put(".* --shrink .*", "needs a seed that fails; ExplainedBugsTest shrinks one");
         reasons.put(".*--stop-at.*", "waits for a debugger");
-        reasons.put(".*(…|\\b[A-Z]{3,}\\b).*", "stands for many commands");
-        reasons.put("(merge|check|convert)\\b.*", "needs files of the reader; tests of its own bring some");
+        reasons.put(".*(…|\\b[A-Z]{3,}\\b).*", "contains placeholders");
+        reasons.put("(merge|check|convert)\\b.*", "needs the reader's files; its own tests supply examples");
         reasons.put("replay zookeeper .*", "needs jars from Maven Central");
         reasons.put("replay --plan .*", "needs a plan; ExplainedBugsTest replays ten");
         return reasons;
