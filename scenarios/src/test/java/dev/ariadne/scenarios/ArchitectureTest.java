@@ -61,6 +61,7 @@ class ArchitectureTest {
                     "sim.socket",
                     "sim.machine",
                     "sim.nemesis",
+                    "sim.search",
                     "sim.story",
                     "sim.harness",
                     "sim.junit"),

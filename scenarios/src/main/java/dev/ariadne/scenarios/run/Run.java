@@ -86,7 +86,7 @@ public final class Run {
                 what -> oracles().report("Reply", 0, what),
                 this::canSpare,
                 succession);
-        buggify = knobs.get(Knob.BUGGIFY) == 1 ? new Buggify(plan.seed()) : Buggify.off();
+        buggify = knobs.get(Knob.BUGGIFY) == 1 ? new Buggify(world) : Buggify.off();
         cluster.supervisor().buggify(buggify);
         nemesis = new Nemesis(world, cluster.supervisor(), cluster.network(), LinkQuality.GOOD);
         nemesis.resolveWith(word -> word.equals(KvCluster.LEADER) ? oracles().leader() : OptionalInt.empty());
@@ -113,7 +113,7 @@ public final class Run {
     public static RunReport of(Plan plan, Trace trace) {
         return plan.scenario().equals(ZooKeeper.NAME)
                 ? ofZooKeeper(plan, trace)
-                : in(new World(plan.seed(), trace), plan);
+                : in(new World(plan.seed(), trace, plan.reseeds()), plan);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class Run {
             if (plan.scenario().equals(ZooKeeper.NAME)) {
                 return ZooKeeperRun.violation(plan, now -> now >= until || isOver.getAsBoolean());
             }
-            Run run = new Run(plan, new World(plan.seed(), new Trace()), until);
+            Run run = new Run(plan, new World(plan.seed(), new Trace(), plan.reseeds()), until);
             run.play();
             return run.oracles().violation();
         } catch (GivenUp | IllegalArgumentException none) {

@@ -19,6 +19,7 @@ import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -152,7 +153,9 @@ public final class ZooKeeperRun {
     private void play(Trace trace) {
         Release release = release(settings.version());
         List<List<Due>> calls = calls();
-        sim = Sim.play(playing -> play(playing, release, calls), plan.seed(), BUDGET, trace);
+        // The run schedules the plan's faults itself.
+        Branch branch = new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0);
+        sim = Sim.play(playing -> play(playing, release, calls), branch, BUDGET, trace);
         count(sim);
     }
 

@@ -3,9 +3,11 @@ package dev.ariadne.sim.check;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a named point in the code under test takes a rare but legal path, such as sending less data or giving up early. Each
@@ -17,6 +19,10 @@ public final class Buggify {
     private static final double FIRING = 0.25;
 
     private final long seed;
+
+    /** The source of random streams that follow reseeds; null if the streams depend only on the seed. */
+    private @Nullable World world;
+
     private final double live;
     private final double firing;
     private long stoppedAt = Long.MAX_VALUE;
@@ -28,6 +34,12 @@ public final class Buggify {
     /** Enables each point with probability 1/4, and fires an enabled point with probability 1/4. */
     public Buggify(long seed) {
         this(seed, LIVE, FIRING);
+    }
+
+    /** Like {@link #Buggify(long)} with the world's seed. A reseed changes when points fire, but not which points are enabled. */
+    public Buggify(World world) {
+        this(world.seed());
+        this.world = world;
     }
 
     /**
@@ -79,9 +91,12 @@ public final class Buggify {
     }
 
     private Draws drawsOf(Caller caller) {
-        return draws.computeIfAbsent(
-                caller,
-                a -> Draws.of(seed, "buggify.fires." + a.point() + "." + a.worker(), a.process(), a.incarnation()));
+        return draws.computeIfAbsent(caller, a -> {
+            String label = "buggify.fires." + a.point() + "." + a.worker();
+            return world == null
+                    ? Draws.of(seed, label, a.process(), a.incarnation())
+                    : world.draws(label, a.process(), a.incarnation());
+        });
     }
 
     private record Site(String point, int process) {}

@@ -3,6 +3,7 @@ package dev.ariadne.sim.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Checks {
     private final LongSupplier clock;
+    private final Consumer<String> onSometimes;
     private final NameCounts reached = new NameCounts();
 
     /** Texts that identify the violations to ignore. */
@@ -28,7 +30,13 @@ public final class Checks {
 
     /** @param clock supplies the simulated time of a violation, in nanoseconds */
     public Checks(LongSupplier clock) {
+        this(clock, name -> {});
+    }
+
+    /** @param onSometimes receives the name of a {@link #sometimes} check whenever its condition is true */
+    public Checks(LongSupplier clock, Consumer<String> onSometimes) {
         this.clock = clock;
+        this.onSometimes = onSometimes;
     }
 
     /** Declares checks in advance, so that a check is reported as not reached even if it is never called. */
@@ -49,6 +57,9 @@ public final class Checks {
     /** Records a condition that should be true at some call in some run. */
     public void sometimes(String name, boolean condition) {
         reached.count(name, condition);
+        if (condition) {
+            onSometimes.accept(name);
+        }
     }
 
     /** Ignores later violations whose name or detail contains the given text. */

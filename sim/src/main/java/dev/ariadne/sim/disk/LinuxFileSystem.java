@@ -424,7 +424,7 @@ abstract class LinuxFileSystem {
 
     /** Returns random numbers that depend only on the file and the time, and not on when the event runs. */
     final Draws draws(Inode inode, String purpose) {
-        return world.draws("disk.kernel." + purpose, diskId, inode.id, now);
+        return world.drawsAt(now, "disk.kernel." + purpose, diskId, inode.id, now);
     }
 
     // The journal.

@@ -8,6 +8,7 @@ import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.Trace;
@@ -22,7 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongFunction;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,9 @@ public final class Batch {
     /** How long a hanging run may take to end after it is interrupted. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private final LongFunction<Sim> play;
+    /** Performs the run with a given index. */
+    private final IntFunction<Sim> play;
+
     private final long[] seeds;
     private final Duration hang;
     private final Listener listener;
@@ -80,7 +83,7 @@ public final class Batch {
         }
     }
 
-    private Batch(LongFunction<Sim> play, long[] seeds, Duration hang, Listener listener) {
+    private Batch(IntFunction<Sim> play, long[] seeds, Duration hang, Listener listener) {
         checkArgument(seeds.length > 0, "a batch needs at least one seed");
         this.play = play;
         this.seeds = seeds.clone();
@@ -103,7 +106,7 @@ public final class Batch {
     /** Like {@link #run(Simulation, long[], Budget, int, Duration)}, with a listener. */
     public static BatchReport run(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        Batch batch = new Batch(seed -> Sim.play(simulation, seed, budget, new Trace()), seeds, hang, listener);
+        Batch batch = new Batch(index -> Sim.play(simulation, seeds[index], budget, new Trace()), seeds, hang, listener);
         batch.run(threads);
         batch.repeatFirst();
         return batch.report();
@@ -112,7 +115,16 @@ public final class Batch {
     /** Runs each seed at most once, with a trace from which a {@link Fingerprint} can be taken. The caller checks determinism. */
     public static BatchReport runEach(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        LongFunction<Sim> play = seed -> Sim.play(simulation, seed, budget, Trace.withCheckpoints(Fingerprint.EVERY));
+        IntFunction<Sim> play = index -> Sim.play(simulation, seeds[index], budget, Trace.withCheckpoints(Fingerprint.EVERY));
+        return new Batch(play, seeds, hang, listener).run(threads);
+    }
+
+    /** Runs each branch at most once, with a trace that has checkpoints and signals. */
+    public static BatchReport runBranches(
+            Simulation simulation, List<Branch> branches, Budget budget, int threads, Duration hang, Listener listener) {
+        long[] seeds = branches.stream().mapToLong(branch -> branch.given().seed()).toArray();
+        IntFunction<Sim> play = index -> Sim.play(
+                simulation, branches.get(index), budget, Trace.withCheckpoints(Fingerprint.EVERY).withSignals());
         return new Batch(play, seeds, hang, listener).run(threads);
     }
 
@@ -226,7 +238,7 @@ public final class Batch {
         if (hasHung || failures.containsKey(0)) {
             return;
         }
-        Trace again = play.apply(seeds[0]).world().trace();
+        Trace again = play.apply(0).world().trace();
         if (again.hash() != hashes[0]) {
             String detail = String.format(
                     Locale.ROOT,
@@ -297,7 +309,7 @@ public final class Batch {
                 int index = next.getAndIncrement();
                 if (index < seeds.length) {
                     task = new Task(index, clock.now());
-                    Sim sim = play.apply(seeds[index]);
+                    Sim sim = play.apply(index);
                     thrown = sim.checks().where();
                     task = null;
                     finished.add(new Finished(index, sim));

@@ -25,7 +25,9 @@ import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Program;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Signals;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
@@ -71,8 +73,10 @@ public final class Sim {
     /** The picks and faults of this run so far. */
     private Plan plan;
 
-    /** The plan to replay, or null if the seed generates picks and faults. */
-    private final @Nullable Plan given;
+    /** Says which picks and faults are given, and from when the run generates faults. */
+    private final Branch branch;
+
+    private final Plan given;
 
     /** Whether the remaining faults of the given plan are scheduled. */
     private boolean begun;
@@ -88,12 +92,13 @@ public final class Sim {
     private boolean running;
     private boolean healed;
 
-    private Sim(long seed, @Nullable Plan given, Budget budget, Trace trace) {
-        this.given = given;
+    private Sim(Branch branch, Budget budget, Trace trace) {
+        this.branch = branch;
+        given = branch.given();
         this.budget = budget;
-        world = new World(seed, trace);
-        checks = new Checks(world::now);
-        buggify = new Buggify(seed);
+        world = new World(given.seed(), trace, given.reseeds());
+        checks = new Checks(world::now, name -> trace.signal(world.now(), name));
+        buggify = new Buggify(world);
         network = new SimNetwork(world);
         supervisor = new Supervisor(world, network, new Uncaught(checks, () -> healed, workload::exited));
         supervisor.buggify(buggify);
@@ -103,8 +108,8 @@ public final class Sim {
             }
         });
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);
-        plan = new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
-        diskModel = given == null
+        plan = new Plan("sim", given.seed(), new TreeMap<>(), List.of(), List.of(), given.reseeds());
+        diskModel = branch.isFresh()
                 ? DiskModel.defaultFor(world.draws("disk.model"))
                 : DiskModel.parse(given.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
     }
@@ -116,12 +121,17 @@ public final class Sim {
      * @return the finished run; see {@link #violation}
      */
     public static Sim play(Simulation simulation, long seed, Budget budget, Trace trace) {
-        return play(simulation, new Sim(seed, null, budget, trace));
+        return play(simulation, Branch.ofSeed(seed), budget, trace);
     }
 
     /** Runs a simulation with the picks and faults of a plan, instead of generating them from the seed. */
     public static Sim play(Simulation simulation, Plan plan, Budget budget, Trace trace) {
-        return play(simulation, new Sim(plan.seed(), plan, budget, trace));
+        return play(simulation, Branch.replaying(plan), budget, trace);
+    }
+
+    /** Runs a simulation that follows a plan up to some time, and generates its faults from then on. */
+    public static Sim play(Simulation simulation, Branch branch, Budget budget, Trace trace) {
+        return play(simulation, new Sim(branch, budget, trace));
     }
 
     private static Sim play(Simulation simulation, Sim sim) {
@@ -264,8 +274,8 @@ public final class Sim {
      */
     public long pick(String name, long from, long to) {
         checkArgument(from <= to, "nothing to pick for %s from %s to %s", name, from, to);
-        String planned = given == null ? null : given.knobs().get(name);
-        long drawn = draws("pick." + name).nextLong(from, Math.addExact(to, 1));
+        String planned = given.knobs().get(name);
+        long drawn = Draws.of(seed(), "pick." + name).nextLong(from, Math.addExact(to, 1));
         long picked = planned == null ? drawn : Math.min(to, Math.max(from, Long.parseLong(planned)));
         saveKnob(name, Long.toString(picked));
         return picked;
@@ -274,7 +284,7 @@ public final class Sim {
     private void saveKnob(String name, String value) {
         TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
         knobs.put(name, value);
-        plan = new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
+        plan = plan.withKnobs(knobs);
     }
 
     /** Adds a process with an empty disk, and starts it. */
@@ -358,19 +368,20 @@ public final class Sim {
             nemesis.usual(LinkQuality.GOOD.withOrder());
         }
         workload.startServers();
-        faults(nemesis.generate(limits, machines != null, this::warn));
+        faults(nemesis.generate(branch.faultSeed(), limits, machines != null, this::warn));
     }
 
     /** Schedules faults, none of which may lie in the past. */
     public void faults(List<TimedFault> faults) {
-        if (given == null) {
-            schedule(faults);
-        } else if (!begun) {
+        if (!begun) {
             begun = true;
             schedule(given.faults().stream()
                     .filter(fault -> fault.at() >= world.now())
                     .toList());
         }
+        schedule(faults.stream()
+                .filter(fault -> branch.isFresh() || fault.at() >= branch.generatesFrom())
+                .toList());
     }
 
     private void schedule(List<TimedFault> faults) {
@@ -389,11 +400,10 @@ public final class Sim {
         healed = false;
         FaultWindow window =
                 new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
-        if (given == null) {
-            window.generateWhile(clientsAreActive);
-        } else if (!begun) {
+        if (!begun) {
             window.replay(given.faults());
         }
+        window.generateFrom(branch.generatesFrom(), clientsAreActive);
         return window;
     }
 
@@ -412,6 +422,10 @@ public final class Sim {
         world.trace().record(world.now(), "heal", 0, 0, 0, "all faults end");
         end.run();
         buggify.stop(world.now());
+        Signals signals = world.trace().signals();
+        if (signals != null) {
+            signals.faultsEnd(world.now());
+        }
     }
 
     // Checks.

@@ -4,6 +4,7 @@ import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.world.Signals;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -49,6 +50,10 @@ final class Output extends OutputStream {
                                 host.id(),
                                 0,
                                 ClassPath.withStableNames(text, classPath));
+                Signals signals = host.trace().signals();
+                if (signals != null) {
+                    signals.logged(host.worldNow(), text);
+                }
                 reader.accept(text);
             });
         } else if (b != '\r') {

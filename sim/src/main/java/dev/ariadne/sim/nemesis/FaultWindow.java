@@ -111,6 +111,15 @@ public final class FaultWindow {
         return endNanos;
     }
 
+    /** Begins to {@linkplain #generateWhile generate} faults at the given time, or now if that time has passed. */
+    public void generateFrom(long time, BooleanSupplier clientsAreActive) {
+        if (time <= world.now()) {
+            generateWhile(clientsAreActive);
+        } else if (time <= endNanos) {
+            world.schedule(time, () -> generateWhile(clientsAreActive));
+        }
+    }
+
     /** Generates faults from the seed for as long as the condition holds. */
     public void generateWhile(BooleanSupplier clientsAreActive) {
         isActive = clientsAreActive;

@@ -74,6 +74,11 @@ public final class Nemesis {
      * @param warnings receives a message for each kind that the test has named and that cannot occur
      */
     public List<TimedFault> generate(FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
+        return generate(world.seed(), limits, onMachines, warnings);
+    }
+
+    /** Like {@link #generate(FaultLimits, boolean, Consumer)}, with another seed than that of the world. */
+    public List<TimedFault> generate(long seed, FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
         FaultLimits possible = onMachines ? limits.onMachines() : limits;
         for (FaultKind kind : possible.kinds()) {
             String obstacle = FaultMix.obstacle(kind, nodes(), limits, world.now());
@@ -85,9 +90,9 @@ public final class Nemesis {
             }
         }
         return FaultMix.draw(
-                world.seed(),
+                seed,
                 nodes(),
-                onMachines ? possible.focused(world.seed()) : possible,
+                onMachines ? possible.focused(seed) : possible,
                 world.now(),
                 (kind, lines) -> kinds.put(FaultCounts.principal(kind.name(), lines), kind.name()));
     }

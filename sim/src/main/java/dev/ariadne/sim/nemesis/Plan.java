@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.world.Reseed;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,13 +17,15 @@ import java.util.regex.Pattern;
  * @param knobs the scenario's settings; each name is a word, and each value is one line
  * @param faults in order of time
  * @param operations the clients' operations in order of time, which only the scenario interprets
+ * @param reseeds the times at which the random choices change, in order
  */
 public record Plan(
         String scenario,
         long seed,
         SortedMap<String, String> knobs,
         List<TimedFault> faults,
-        List<TimedOperation> operations) {
+        List<TimedOperation> operations,
+        List<Reseed> reseeds) {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
     public Plan {
@@ -41,6 +44,20 @@ public record Plan(
             checkOrder(
                     "operations", operations.get(i - 1).at(), operations.get(i).at());
         }
+        reseeds = List.copyOf(reseeds);
+        for (int i = 1; i < reseeds.size(); i++) {
+            checkOrder("reseeds", reseeds.get(i - 1).at(), reseeds.get(i).at());
+        }
+    }
+
+    /** Creates a plan without reseeds. */
+    public Plan(
+            String scenario,
+            long seed,
+            SortedMap<String, String> knobs,
+            List<TimedFault> faults,
+            List<TimedOperation> operations) {
+        this(scenario, seed, knobs, faults, operations, List.of());
     }
 
     /** A fault and its start, in nanoseconds of simulated time. */
@@ -60,12 +77,22 @@ public record Plan(
 
     /** Returns a copy with the given faults. */
     public Plan withFaults(List<TimedFault> other) {
-        return new Plan(scenario, seed, knobs, other, operations);
+        return new Plan(scenario, seed, knobs, other, operations, reseeds);
     }
 
     /** Returns a copy with the given operations. */
     public Plan withOperations(List<TimedOperation> other) {
-        return new Plan(scenario, seed, knobs, faults, other);
+        return new Plan(scenario, seed, knobs, faults, other, reseeds);
+    }
+
+    /** Returns a copy with the given knobs. */
+    public Plan withKnobs(SortedMap<String, String> other) {
+        return new Plan(scenario, seed, other, faults, operations, reseeds);
+    }
+
+    /** Returns a copy with the given reseeds. */
+    public Plan withReseeds(List<Reseed> other) {
+        return new Plan(scenario, seed, knobs, faults, operations, other);
     }
 
     static void checkWord(String word) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.world.Reseed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  * knob nodes 3
  * fault 120000000 crash node=1 kind=POWER_FAILURE down=50000000
  * op 130000000 put k1 v1
+ * reseed at=140000000 salt=5
  * end
  * </pre>
  *
- * <p>Times are in nanoseconds. Faults must be in time order, and so must operations, but the two may be interleaved. The final
+ * <p>Times are in nanoseconds. Faults must be in time order, and so must operations and reseeds, but they may be interleaved. The final
  * {@code end} shows that the file was not truncated. The reader ignores empty lines, lines that begin with {@code #}, extra spaces and
  * tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
@@ -33,6 +37,7 @@ public final class PlanText {
     private static final String HEADER = "ariadne-plan 1";
     private static final String END = "end";
     private static final String SPACES = "[ \\t]+";
+    private static final Pattern RESEED = Pattern.compile("at=(\\S+)" + SPACES + "salt=(\\S+)");
     private static final int MAX_CAUSE_LENGTH = 600;
 
     private PlanText() {}
@@ -51,6 +56,7 @@ public final class PlanText {
         plan.knobs().forEach((name, value) -> line(text, "knob " + name + " " + value));
         plan.faults().forEach(timed -> line(text, "fault " + timed.at() + " " + FaultText.write(timed.fault())));
         plan.operations().forEach(timed -> line(text, "op " + timed.at() + " " + timed.operation()));
+        plan.reseeds().forEach(reseed -> line(text, "reseed at=" + reseed.at() + " salt=" + reseed.salt()));
         line(text, END);
         return text.toString();
     }
@@ -93,6 +99,7 @@ public final class PlanText {
         private final TreeMap<String, String> knobs = new TreeMap<>();
         private final List<TimedFault> faults = new ArrayList<>();
         private final List<TimedOperation> operations = new ArrayList<>();
+        private final List<Reseed> reseeds = new ArrayList<>();
 
         Reader(Iterator<String> lines) {
             this.lines = lines;
@@ -128,7 +135,7 @@ public final class PlanText {
             if (givenScenario == null || givenSeed == null) {
                 throw new IllegalArgumentException("the " + (givenSeed == null ? "seed" : "scenario") + " is missing");
             }
-            return new Plan(givenScenario, givenSeed, knobs, faults, operations);
+            return new Plan(givenScenario, givenSeed, knobs, faults, operations, reseeds);
         }
 
         private void readLine(String line) {
@@ -167,10 +174,19 @@ public final class PlanText {
                             timed.at());
                     operations.add(timed);
                 }
+                case "reseed" -> readReseed(rest);
                 default ->
                     throw new IllegalArgumentException(
-                            "expected scenario, seed, knob, fault, op or end, found '" + words[0] + "'");
+                            "expected scenario, seed, knob, fault, op, reseed or end, found '" + words[0] + "'");
             }
+        }
+
+        private void readReseed(String fields) {
+            Matcher matcher = RESEED.matcher(fields);
+            expect(matcher.matches(), "expected 'reseed at=TIME salt=NUMBER'");
+            Reseed reseed = new Reseed(number("the time", matcher.group(1)), number("the salt", matcher.group(2)));
+            expectOrder(reseeds.isEmpty() ? 0 : reseeds.get(reseeds.size() - 1).at(), reseed.at());
+            reseeds.add(reseed);
         }
 
         /** Returns the next line that is neither empty nor a comment, or an empty string at the end of the text. */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Shrinks a failing plan by delta debugging: it removes operations, faults and knobs, first many at a time and then fewer, as long as the rest
+ * Shrinks a failing plan by delta debugging: it removes operations, faults, knobs and reseeds, first many at a time and then fewer, as long as the rest
  * still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). Random streams are keyed by purpose, so
  * removing one part changes little else. A removed knob takes its default value.
  *
@@ -113,13 +113,15 @@ public final class Shrinker {
     private enum Kind {
         OPERATIONS,
         FAULTS,
-        KNOBS;
+        KNOBS,
+        RESEEDS;
 
         int count(Plan plan) {
             return switch (this) {
                 case OPERATIONS -> plan.operations().size();
                 case FAULTS -> plan.faults().size();
                 case KNOBS -> optionalKnobs(plan).size();
+                case RESEEDS -> plan.reseeds().size();
             };
         }
 
@@ -127,10 +129,11 @@ public final class Shrinker {
             return switch (this) {
                 case OPERATIONS -> plan.withOperations(without(plan.operations(), from, size));
                 case FAULTS -> plan.withFaults(without(plan.faults(), from, size));
+                case RESEEDS -> plan.withReseeds(without(plan.reseeds(), from, size));
                 case KNOBS -> {
                     TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
                     optionalKnobs(plan).stream().skip(from).limit(size).forEach(knobs::remove);
-                    yield new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
+                    yield plan.withKnobs(knobs);
                 }
             };
         }
@@ -190,6 +193,9 @@ public final class Shrinker {
             }
             for (int knobs = Kind.KNOBS.count(plan); knobs > 0; knobs /= 2) {
                 rounds.add(new Round(Kind.KNOBS, knobs));
+            }
+            for (int reseeds = plan.reseeds().size(); reseeds > 0; reseeds /= 2) {
+                rounds.add(new Round(Kind.RESEEDS, reseeds));
             }
             rounds.removeIf(round -> round.size() == 0);
             return new Attempt(plan, rounds, 0).orNextRound();

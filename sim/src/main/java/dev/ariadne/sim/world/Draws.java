@@ -2,7 +2,9 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A keyed random stream. Its n-th value is a pure function of (seed, label, entity, n), and no stream is shared.
@@ -13,10 +15,24 @@ import java.util.random.RandomGenerator;
  */
 public final class Draws implements RandomGenerator {
     private final long key;
+
+    /** Supplies the mask of the current {@link Reseed}; null if the stream never changes. */
+    private final @Nullable LongSupplier mask;
+
     private long count;
 
     Draws(long key) {
+        this(key, null);
+    }
+
+    private Draws(long key, @Nullable LongSupplier mask) {
         this.key = key;
+        this.mask = mask;
+    }
+
+    /** Returns a copy of this unused stream whose key changes with the mask. */
+    Draws masked(LongSupplier current) {
+        return new Draws(key, current);
     }
 
     /** Creates a stream that needs no world, for example to generate a plan. See {@link World#draws}. */
@@ -30,7 +46,7 @@ public final class Draws implements RandomGenerator {
 
     @Override
     public long nextLong() {
-        return Mixer.mix(key + ++count * Mixer.GOLDEN);
+        return Mixer.mix((mask == null ? key : key ^ mask.getAsLong()) + ++count * Mixer.GOLDEN);
     }
 
     @Override

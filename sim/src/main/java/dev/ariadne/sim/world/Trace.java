@@ -40,6 +40,7 @@ public final class Trace {
     private int checkpointCount;
     private long hash;
     private long records;
+    private @Nullable Signals signals;
 
     /** Creates a trace that keeps only the hash. */
     public Trace() {
@@ -100,6 +101,24 @@ public final class Trace {
     public static Trace excerpt(int every, long from, long to, boolean isDetailed, Consumer<String> sink) {
         checkArgument(every > 0 && from <= to, "records from %s to %s, checkpoints every %s", from, to, every);
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);
+    }
+
+    /** Makes the run record what it reaches, and returns this trace. The hash does not change. */
+    public Trace withSignals() {
+        signals = new Signals();
+        return this;
+    }
+
+    /** Returns what the run has reached, or null if it does not record that. */
+    public @Nullable Signals signals() {
+        return signals;
+    }
+
+    /** Records that the run has reached something, if the trace {@linkplain #withSignals keeps signals}. */
+    public void signal(long time, String name) {
+        if (signals != null) {
+            signals.reach(time, name);
+        }
     }
 
     /** Returns whether the current record goes to a sink or a chronicle, so that its text is worth building. */

@@ -27,6 +27,7 @@ public final class World {
 
     private final long seed;
     private final Trace trace;
+    private final List<Reseed> reseeds;
 
     /** Tracks the cause of each event; null if the trace has no chronicle. */
     private final @Nullable Chronicle chronicle;
@@ -63,7 +64,13 @@ public final class World {
     }
 
     public World(long seed, Trace trace) {
+        this(seed, trace, List.of());
+    }
+
+    /** @param reseeds in order of time */
+    public World(long seed, Trace trace, List<Reseed> reseeds) {
         this.seed = seed;
+        this.reseeds = List.copyOf(reseeds);
         this.trace = trace;
         chronicle = trace.chronicle();
     }
@@ -87,10 +94,26 @@ public final class World {
 
     /**
      * Returns a new random stream for a purpose and an entity. Its n-th value depends only on the seed, the label, the
-     * entity and n. Streams with equal keys yield equal values, so independent streams need different keys.
+     * entity, n and the current {@link Reseed}. Streams with equal keys yield equal values, so independent streams need different keys.
      */
     public Draws draws(String label, long... entity) {
-        return Draws.of(seed, label, entity);
+        Draws draws = Draws.of(seed, label, entity);
+        return reseeds.isEmpty() ? draws : draws.masked(() -> maskAt(now));
+    }
+
+    /** Like {@link #draws}, for choices that belong to the given time but may be computed earlier or later. */
+    public Draws drawsAt(long time, String label, long... entity) {
+        Draws draws = Draws.of(seed, label, entity);
+        return reseeds.isEmpty() ? draws : draws.masked(() -> maskAt(time));
+    }
+
+    private long maskAt(long time) {
+        for (int i = reseeds.size() - 1; i >= 0; i--) {
+            if (reseeds.get(i).at() <= time) {
+                return reseeds.get(i).mask();
+            }
+        }
+        return 0;
     }
 
     /** Schedules an event, at the current time or later. */

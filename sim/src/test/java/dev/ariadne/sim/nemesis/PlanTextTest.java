@@ -142,7 +142,7 @@ class PlanTextTest {
             value = {
                 "ariadne-plan 1; ariadne-plan 2; plan line 1: expected 'ariadne-plan 1', found 'ariadne-plan 2'",
                 "seed -7; seed x; plan line 5: the seed must be a whole number, is 'x'",
-                "seed -7; sed -7; plan line 5: expected scenario, seed, knob, fault, op or end, found 'sed'",
+                "seed -7; sed -7; plan line 5: expected scenario, seed, knob, fault, op, reseed or end, found 'sed'",
                 "seed -7; # none; plan line 10: the seed is missing",
                 "scenario storm; scenario a b; plan line 4: 'a b' is not a word of letters, digits, '.', '_' and '-'",
                 "node=1; node=1 node=2; plan line 7: node is given twice",
@@ -155,7 +155,7 @@ class PlanTextTest {
                 "sides=0,1|2; sides=0,1|; plan line 9: sides must be sides as in 0,1|2, is '0,1|'",
                 "fault 10 partition; fault 9 partition; plan line 9: expected lines in order of time, but 9 follows 10",
                 "op 5 put; op 5; plan line 8: expected 'op TIME OPERATION'",
-                "end; end end; plan line 10: expected scenario, seed, knob, fault, op or end, found 'end'",
+                "end; end end; plan line 10: expected scenario, seed, knob, fault, op, reseed or end, found 'end'",
             })
     void an_invalid_line_is_reported_with_its_number_and_cause(String good, String damaged, String message) {
         String text = GOOD.replace(good, damaged).replace("op 5 k1 v1", "op 5");

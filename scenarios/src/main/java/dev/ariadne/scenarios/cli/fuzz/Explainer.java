@@ -116,7 +116,7 @@ final class Explainer {
     private static Plan tightened(Plan plan, List<Map.Entry<Knob, String>> settings) {
         SortedMap<String, String> knobs = new TreeMap<>(plan.knobs());
         settings.forEach(setting -> knobs.replace(setting.getKey().text(), setting.getValue()));
-        return new Plan(plan.scenario(), plan.seed(), knobs, plan.faults(), plan.operations());
+        return plan.withKnobs(knobs);
     }
 
     /** Removes everything that was planned after the violation, since it cannot have contributed. */

@@ -1,0 +1,70 @@
+package dev.ariadne.sim.search;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.world.Reseed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * A run that follows a plan up to some time, and generates its faults from then on. The plan of the finished run lists all its faults, and
+ * replays it.
+ *
+ * @param given the part of the run that is already decided
+ * @param generatesFrom nanoseconds of simulated time; {@link Long#MAX_VALUE} if the run only replays the plan
+ */
+public record Branch(Plan given, long generatesFrom) {
+    /** Returns the ordinary run of a seed. */
+    public static Branch ofSeed(long seed) {
+        return new Branch(new Plan("sim", seed, new TreeMap<>(), List.of(), List.of()), 0);
+    }
+
+    /** Returns the run that replays a plan. */
+    public static Branch replaying(Plan plan) {
+        return new Branch(plan, Long.MAX_VALUE);
+    }
+
+    /** Returns a run that is the same as that of a plan before the reseed, and has other random choices and other faults afterwards. */
+    public static Branch of(Plan parent, Reseed reseed) {
+        checkArgument(reseed.at() > 0, "a branch must begin after time zero");
+        List<Reseed> reseeds = new ArrayList<>(parent.reseeds());
+        reseeds.removeIf(later -> later.at() >= reseed.at());
+        reseeds.add(reseed);
+        // A restart may belong to an earlier fault that made a process stop itself.
+        List<TimedFault> faults = parent.faults().stream()
+                .filter(timed -> timed.at() < reseed.at() || timed.fault() instanceof Fault.Restart)
+                .toList();
+        return new Branch(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
+    }
+
+    /** Returns whether the run generates everything from its seed. */
+    public boolean isFresh() {
+        return generatesFrom == 0;
+    }
+
+    /** Returns whether the run generates nothing. */
+    public boolean isReplay() {
+        return generatesFrom == Long.MAX_VALUE;
+    }
+
+    /** Returns the seed from which the run generates its faults. */
+    public long faultSeed() {
+        List<Reseed> reseeds = given.reseeds();
+        return isFresh() || reseeds.isEmpty()
+                ? given.seed()
+                : given.seed() ^ reseeds.get(reseeds.size() - 1).mask();
+    }
+
+    /** Returns the complete plan of a scenario that generates all faults in advance, given the faults of {@link #faultSeed}. */
+    public Plan completedWith(List<TimedFault> generated) {
+        List<TimedFault> faults = new ArrayList<>(given.faults());
+        generated.stream().filter(timed -> timed.at() >= generatesFrom).forEach(faults::add);
+        faults.sort(Comparator.comparingLong(TimedFault::at));
+        return given.withFaults(faults);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.ariadne.sim.world;
+
+import dev.ariadne.sim.Internal;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Records when a run first reached each situation, code site and log statement, so that a search can continue from there. Recording does
+ * not affect the run.
+ */
+@Internal
+public final class Signals {
+    /** Bounds the memory of a run whose log lines all differ. */
+    private static final int NAMES_MAX = 2_000;
+
+    private static final int WORDS_MAX = 12;
+
+    private final Map<String, Long> first = new LinkedHashMap<>();
+    private long horizon = Long.MAX_VALUE;
+
+    /** Records that the run has reached something. */
+    public void reach(long time, String name) {
+        if (first.size() < NAMES_MAX) {
+            first.putIfAbsent(name, time);
+        }
+    }
+
+    /** Records the log statement that printed a line. Indented lines, such as stack frames, are ignored. */
+    public void logged(long time, String line) {
+        if (!line.isEmpty() && !Character.isWhitespace(line.charAt(0))) {
+            reach(time, statement(line));
+        }
+    }
+
+    /** Identifies a log statement by its first words. A word with a digit is probably a time, an id or another value, and is left out. */
+    private static String statement(String line) {
+        StringBuilder name = new StringBuilder("log");
+        int words = 0;
+        int begin = 0;
+        boolean hasDigit = false;
+        for (int i = 0; i <= line.length() && words < WORDS_MAX; i++) {
+            if (i < line.length() && line.charAt(i) != ' ') {
+                hasDigit |= Character.isDigit(line.charAt(i));
+                continue;
+            }
+            if (i > begin && !hasDigit) {
+                name.append(' ').append(line, begin, i);
+                words++;
+            }
+            begin = i + 1;
+            hasDigit = false;
+        }
+        return name.toString();
+    }
+
+    /** Discards the signals from this time on, because a continuation from there would have no faults. The last call counts. */
+    public void faultsEnd(long time) {
+        horizon = time;
+    }
+
+    /** Returns the time at which each signal was first reached. */
+    public SortedMap<String, Long> firstTimes() {
+        TreeMap<String, Long> times = new TreeMap<>(first);
+        times.values().removeIf(time -> time >= horizon);
+        return times;
+    }
+}
