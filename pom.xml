@@ -33,6 +33,7 @@
     <module>sim</module>
     <module>sim/kafka</module>
     <module>checker</module>
+    <module>sim/lockstep</module>
     <module>scenarios</module>
   </modules>
 

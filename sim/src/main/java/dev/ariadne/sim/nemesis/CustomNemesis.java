@@ -40,14 +40,14 @@ final class CustomNemesis {
         Machine machine = machines.get(f.node());
         checkArgument(
                 machine != null, "The custom fault '%s' names node %s, which is not a machine.", f.name(), f.node());
-        Runnable ending = () -> fault.end().accept(machine);
+        Runnable onEffect = () -> it.feel(true);
+        Runnable ending = () -> fault.end().accept(machine, onEffect);
         endings.add(ending);
         agenda.after(f.nanos(), () -> {
             endings.remove(ending);
             ending.run();
         });
-        it.feel(true);
-        fault.begin().accept(machine);
+        fault.begin().accept(machine, onEffect);
         return true;
     }
 

@@ -3,6 +3,7 @@ package dev.ariadne.sim.nemesis;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
@@ -65,8 +66,11 @@ final class FaultGenerator {
     /** Returns the plan lines of one fault that begins at the given time, in order of time. */
     List<TimedFault> generate(String name, long at, Draws draws) {
         long nanos = outage(draws);
-        if (faults.custom().containsKey(name)) {
-            return List.of(new TimedFault(at, new Fault.Custom(name, any(scope.victims(), draws), nanos)));
+        Faults.CustomFault custom = faults.custom().get(name);
+        if (custom != null) {
+            Machine only = custom.machine();
+            int node = only == null ? any(scope.victims(), draws) : only.id();
+            return List.of(new TimedFault(at, new Fault.Custom(name, node, nanos)));
         }
         FaultKind kind = FaultKind.valueOf(name);
         List<Integer> victims = ENDS_PROCESS.contains(kind) ? crashable() : scope.victims();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,8 +37,13 @@ public final class Faults {
     private @Nullable Duration interval;
     private boolean isSwarm;
 
-    /** A user's fault: one action that begins it and one that ends it. */
-    record CustomFault(Consumer<Machine> begin, Consumer<Machine> end) {}
+    /**
+     * A fault that is not built in. Its two actions receive the machine, and a callback that reports the fault's effect.
+     *
+     * @param machine the only machine that the fault can hit, or null for any victim
+     */
+    record CustomFault(
+            @Nullable Machine machine, BiConsumer<Machine, Runnable> begin, BiConsumer<Machine, Runnable> end) {}
 
     private Faults() {}
 
@@ -101,9 +107,27 @@ public final class Faults {
 
     /** Adds a fault of your own that lasts a random time. {@code end} runs when that time is over, or when all faults end. */
     public Faults plus(String name, Consumer<Machine> begin, Consumer<Machine> end) {
+        BiConsumer<Machine, Runnable> beginWithEffect = (machine, onEffect) -> {
+            onEffect.run();
+            begin.accept(machine);
+        };
+        return plus(name, new CustomFault(null, beginWithEffect, (machine, onEffect) -> end.accept(machine)));
+    }
+
+    /** Adds a fault that a machine defines. It always hits that machine, even if {@link #on} names others. */
+    public Faults plus(MachineFault fault) {
+        return plus(
+                fault.name(),
+                new CustomFault(
+                        fault.machine(),
+                        (machine, onEffect) -> fault.begin(onEffect),
+                        (machine, onEffect) -> fault.end(onEffect)));
+    }
+
+    private Faults plus(String name, CustomFault fault) {
         Plan.checkWord(name);
         checkArgument(!names().contains(name), "There is already a fault named %s. Choose another name.", name);
-        return with(copy -> copy.custom.put(name, new CustomFault(begin, end)));
+        return with(copy -> copy.custom.put(name, fault));
     }
 
     private Faults with(Consumer<Faults> change) {

@@ -4,7 +4,9 @@ import dev.ariadne.sim.stack.Endpoint;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
+import dev.ariadne.sim.world.ProtocolDecoder;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Observes the TCP and UDP traffic of one process. It reports requests in every run, and records activities in traced runs. */
 final class Traffic {
@@ -65,6 +67,7 @@ final class Traffic {
         private final Endpoint remote;
         private final boolean isOutgoing;
         private final long id;
+        private final @Nullable ProtocolDecoder decoder;
         private long sent;
         private long received;
         private boolean isInRequest;
@@ -76,11 +79,27 @@ final class Traffic {
             long here = (long) host << 16 | local.port();
             long there = (long) machine(remote) << 16 | remote.port();
             id = isOutgoing ? here << 32 | there : there << 32 | here;
+            Endpoint server = isOutgoing ? remote : local;
+            decoder = log.isOn()
+                    ? SimThread.simulate(() -> log.newDecoder(isOutgoing ? machine(remote) : host, server.port()))
+                    : null;
+        }
+
+        private void recordData(Kind kind, boolean isFromClient, long position, byte[] data, int length) {
+            ProtocolDecoder protocol = decoder;
+            if (protocol == null) {
+                record(kind, remote, id, position, data, length);
+                return;
+            }
+            SimThread.simulate(() -> {
+                String text = isFromClient ? protocol.request(data, length) : protocol.response(data, length);
+                log.record(kind, name(remote), machine(remote), id, position, length, text);
+            });
         }
 
         void sent(byte[] data, int length) {
             if (length > 0) {
-                record(isOutgoing ? Kind.REQUEST : Kind.RESPONSE, remote, id, sent, data, length);
+                recordData(isOutgoing ? Kind.REQUEST : Kind.RESPONSE, isOutgoing, sent, data, length);
                 sent += length;
                 if (isOutgoing && !isInRequest) {
                     isInRequest = true;
@@ -92,7 +111,7 @@ final class Traffic {
         /** @param length the number of bytes read, or -1 at the end of the stream */
         void received(byte[] data, int length) {
             if (length > 0) {
-                record(Kind.RECEIVE, remote, id, received, data, length);
+                recordData(Kind.RECEIVE, !isOutgoing, received, data, length);
                 received += length;
                 isInRequest = false;
             } else if (length < 0) {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.story;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A likely cause of a failure, in the program's terms.
@@ -13,9 +14,17 @@ import java.util.List;
  * @param details a few lines of evidence, with source lines
  * @param activities the activities that the text refers to, in the order in which they happened
  * @param score the strength of the evidence, comparable only within one run
+ * @param table the steps of the two actors of a race, or null
  */
 public record Cause(
-        Kind kind, int machine, long time, String summary, List<String> details, List<Activity> activities, int score) {
+        Kind kind,
+        int machine,
+        long time,
+        String summary,
+        List<String> details,
+        List<Activity> activities,
+        int score,
+        @Nullable SideBySide table) {
     /** The kinds of causes that {@link Causes} recognizes. */
     public enum Kind {
         UNSYNCED_DATA,
@@ -30,6 +39,7 @@ public record Cause(
         PROCESS_DEATH,
         THREAD_DEATH,
         DEADLOCK,
+        LOST_UPDATE,
     }
 
     public Cause {
@@ -37,10 +47,24 @@ public record Cause(
         activities = List.copyOf(activities);
     }
 
-    /** Returns the summary, followed by the details indented by two spaces. */
+    public Cause(
+            Kind kind,
+            int machine,
+            long time,
+            String summary,
+            List<String> details,
+            List<Activity> activities,
+            int score) {
+        this(kind, machine, time, summary, details, activities, score, null);
+    }
+
+    /** Returns the summary, followed by the details and the table, indented by two spaces. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(List.of(summary));
         details.forEach(detail -> lines.add("  " + detail));
+        if (table != null) {
+            table.lines().forEach(line -> lines.add("  " + line));
+        }
         return lines;
     }
 }

@@ -44,6 +44,9 @@ public final class Causes {
         found.addAll(ProcessDeaths.find(run));
         found.addAll(UnansweredRequests.find(run));
         found.addAll(Pauses.find(run));
+        for (CauseFinder finder : chronicle.attachments(CauseFinder.class)) {
+            found.addAll(finder.find(chronicle, run.isEveryFaultSuspect()));
+        }
         found.sort(Comparator.comparingInt(Cause::score)
                 .thenComparingLong(Cause::time)
                 .reversed());

@@ -105,8 +105,22 @@ public final class Page {
         StringBuilder out = new StringBuilder("<section id=\"cause\"><h2>Likely cause</h2>\n");
         out.append(paragraph("summary", causes.get(0).summary()));
         causes.get(0).details().forEach(detail -> out.append(paragraph("detail", detail)));
+        SideBySide table = causes.get(0).table();
+        out.append(table == null ? "" : table(table));
         causes.stream().skip(1).forEach(other -> out.append(paragraph("soft", "Also possible: " + other.summary())));
         return out.append("</section>\n").toString();
+    }
+
+    private static String table(SideBySide table) {
+        StringBuilder out = new StringBuilder("<table class=\"sides\">\n<tr><th>Time</th>");
+        out.append("<th>" + escape(table.left()) + "</th><th>" + escape(table.right()) + "</th></tr>\n");
+        for (SideBySide.Step step : table.steps()) {
+            String cell =
+                    "<td>" + escape(step.text()) + "<span class=\"source\">" + escape(step.source()) + "</span></td>";
+            out.append("<tr><td>" + step.timeText() + "</td>");
+            out.append(step.isLeft() ? cell + "<td></td>" : "<td></td>" + cell).append("</tr>\n");
+        }
+        return out.append("</table>\n").toString();
     }
 
     private static String paragraph(String style, String text) {

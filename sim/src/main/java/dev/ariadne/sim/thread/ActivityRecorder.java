@@ -7,6 +7,7 @@ import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Origin;
+import dev.ariadne.sim.world.ProtocolDecoder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +68,11 @@ public final class ActivityRecorder implements ActivityLog {
                 host.trace().add(host.worldNow(), host.id(), origin, kind, target, peer, id, position, bytes, text);
             });
         }
+    }
+
+    @Override
+    public @Nullable ProtocolDecoder newDecoder(int machine, int port) {
+        return host.trace().newDecoder(machine, port);
     }
 
     static @Nullable ThreadObserver currentObserver() {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.world;
 
 import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Records the {@link Activity activities} of one process, with the calling thread as their origin. */
 @Internal
@@ -26,6 +27,11 @@ public interface ActivityLog {
 
     /** Records an activity; see {@link Activity} for the parameters. */
     void record(Activity.Kind kind, String target, int peer, long id, long position, long bytes, String text);
+
+    /** Returns a decoder for one end of a new connection to a machine's port, or null if the protocol is unknown. */
+    default @Nullable ProtocolDecoder newDecoder(int machine, int port) {
+        return null;
+    }
 
     /** Records an activity that involves no file, connection or data. */
     default void record(Activity.Kind kind, String target, String text) {

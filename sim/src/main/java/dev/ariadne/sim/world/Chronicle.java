@@ -6,11 +6,13 @@ import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,11 @@ public final class Chronicle {
     /** The names of the processes that are not called "node N". */
     private final Map<Long, String> names = new TreeMap<>();
 
+    /** The decoders of known protocols, by the server's machine and port. */
+    final Map<List<Integer>, Supplier<ProtocolDecoder>> decoders = new LinkedHashMap<>();
+
+    final List<Object> attachments = new ArrayList<>();
+
     public Chronicle() {
         this(10_000_000);
     }
@@ -88,6 +95,12 @@ public final class Chronicle {
     /** Returns the programs' activities in the order in which they began. Empty for a run without machines. */
     public List<Activity> activities() {
         return Collections.unmodifiableList(activities);
+    }
+
+    /** Returns the objects of a type that were passed to {@link Trace#attach}. */
+    @Internal
+    public <T> List<T> attachments(Class<T> type) {
+        return attachments.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     void watch(Consumer<Event> watcher) {

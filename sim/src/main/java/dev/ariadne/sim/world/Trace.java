@@ -4,8 +4,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.Internal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,6 +231,29 @@ public final class Trace {
     public void continueFrom(int cause) {
         if (chronicle != null) {
             chronicle.continueFrom(cause);
+        }
+    }
+
+    /** Makes the activities of connections to a machine's port describe their data with decoders. Has no effect without a chronicle. */
+    @Internal
+    public void decode(int machine, int port, Supplier<ProtocolDecoder> decoders) {
+        if (chronicle != null) {
+            chronicle.decoders.put(List.of(machine, port), decoders);
+        }
+    }
+
+    /** Returns a decoder for one end of a new connection to a machine's port, or null if the protocol is unknown. */
+    @Internal
+    public @Nullable ProtocolDecoder newDecoder(int machine, int port) {
+        Supplier<ProtocolDecoder> decoders = chronicle == null ? null : chronicle.decoders.get(List.of(machine, port));
+        return decoders == null ? null : decoders.get();
+    }
+
+    /** Adds an object for the readers of the chronicle, such as an analysis of the run. Has no effect without a chronicle. */
+    @Internal
+    public void attach(Object attachment) {
+        if (chronicle != null) {
+            chronicle.attachments.add(attachment);
         }
     }
 

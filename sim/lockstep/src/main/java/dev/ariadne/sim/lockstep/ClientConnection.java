@@ -1,0 +1,90 @@
+package dev.ariadne.sim.lockstep;
+
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.World;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated TCP connection, as a {@link RealServer} sees it. The server can write to any connection during any of its calls. */
+public final class ClientConnection {
+    private final World world;
+    private final int server;
+    private final String protocol;
+    private final int client;
+
+    /** The {@link Activity#id} of this connection. */
+    private final long id;
+
+    final ArrayDeque<ByteBuffer> output = new ArrayDeque<>();
+    boolean isClosed;
+    boolean isReset;
+
+    ClientConnection(World world, String protocol, int server, int serverPort, int client, int clientPort) {
+        this.world = world;
+        this.protocol = protocol;
+        this.server = server;
+        this.client = client;
+        id = ((long) client << 16 | clientPort) << 32 | ((long) server << 16 | serverPort);
+    }
+
+    /** Returns the number of the client's machine. */
+    public int machine() {
+        return client;
+    }
+
+    /**
+     * Queues data for the client, and adds it to the hash of the run. Two runs whose server responds differently therefore diverge here.
+     *
+     * @param text describes the data and its request in the trace; it is called only if the trace needs it
+     */
+    public void send(byte[] data, Supplier<String> text) {
+        String line = world.trace().isTold() ? text.get() : "";
+        world.trace().recordUnhashed(world.now(), protocol, server, client, Arrays.hashCode(data), line);
+        if (!isClosed && data.length > 0) {
+            output.add(ByteBuffer.wrap(data));
+        }
+    }
+
+    /** Closes the connection after the queued data. */
+    public void close() {
+        isClosed = true;
+    }
+
+    /** Resets the connection, and discards the queued data. */
+    public void reset() {
+        output.clear();
+        isClosed = true;
+        isReset = true;
+    }
+
+    /** Returns the client's sends on this connection in a traced run. */
+    public Sends sends(Chronicle chronicle) {
+        return new Sends(chronicle.activities().stream()
+                .filter(activity -> activity.id() == id && activity.kind() == Activity.Kind.REQUEST)
+                .toList());
+    }
+
+    /** The sends of one client connection, each with its source line. */
+    public record Sends(List<Activity> activities) {
+        /**
+         * Returns the send that contained a byte, or null if it was not recorded.
+         *
+         * @param position the offset of the byte in the client's stream
+         * @param receivedAt when the server received the byte, because a later connection can reuse the port
+         */
+        public @Nullable Activity containing(long position, long receivedAt) {
+            for (int i = activities.size() - 1; i >= 0; i--) {
+                Activity send = activities.get(i);
+                if (send.time() <= receivedAt && send.position() <= position) {
+                    return send;
+                }
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.ariadne.sim.lockstep;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ariadne.sim.lockstep.ServerException.Reason;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A private temporary folder, and the processes that run in it. Closing it kills the processes and deletes the folder. If the JVM ends first,
+ * the native program {@code keeper.c} does both. If the JVM runs as root, the folder and the processes belong to the user "nobody".
+ */
+public final class ServerFolder implements Closeable {
+    /** The system property that overrides where the folders are created. */
+    static final String PARENT_PROPERTY = "sim.servers.folder";
+
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    /** A container often has only 64 MB of shared memory, which parallel seeds would exhaust. */
+    private static final long MEMORY_BYTES_MIN = 1L << 30;
+
+    /** The path of a Unix socket has at most 107 bytes, and the folders add about 45. */
+    private static final int PARENT_LENGTH_MAX = 55;
+
+    private static final AtomicInteger count = new AtomicInteger();
+
+    /** The folders of this JVM, by their parents. Holding a keeper keeps its input open. */
+    private static final Map<Path, Root> roots = new HashMap<>();
+
+    private record Root(Path path, Path keeperProgram, Process keeper) {}
+
+    private final Path keeper;
+    private final Path path;
+    private final List<ServerProcess> processes = new ArrayList<>();
+
+    private ServerFolder(Path keeper, Path path) {
+        this.keeper = keeper;
+        this.path = path;
+    }
+
+    /** Creates an empty folder, in memory if possible. All paths of a JVM have the same length. */
+    public static ServerFolder create() throws IOException {
+        Root root = root(parent());
+        Path path = Files.createDirectory(root.path.resolve("%07x".formatted(count.incrementAndGet())));
+        for (String owner : List.of("unix:uid", "unix:gid")) {
+            Files.setAttribute(path, owner, Files.getAttribute(root.path, owner));
+        }
+        return new ServerFolder(root.keeperProgram, path);
+    }
+
+    private static Path parent() throws ServerException {
+        boolean fitsInMemory = Files.isWritable(MEMORY) && MEMORY.toFile().getTotalSpace() >= MEMORY_BYTES_MIN;
+        Path parent = configuredOr(fitsInMemory ? MEMORY.toString() : System.getProperty("java.io.tmpdir"));
+        if (parent.toString().getBytes(UTF_8).length > PARENT_LENGTH_MAX) {
+            throw new ServerException(
+                    Reason.UNAVAILABLE,
+                    "The path " + parent + " is too long for Unix sockets, so name a shorter one with -D"
+                            + PARENT_PROPERTY + ".");
+        }
+        return parent;
+    }
+
+    private static Path configuredOr(String otherwise) {
+        return Path.of(System.getProperty(PARENT_PROPERTY, otherwise)).toAbsolutePath();
+    }
+
+    /** Returns a folder for libraries. It is not in shared memory, which is often mounted with {@code noexec}. */
+    static Path rootForLibraries() throws IOException {
+        return root(configuredOr(System.getProperty("java.io.tmpdir"))).path;
+    }
+
+    private static synchronized Root root(Path parent) throws IOException {
+        Root root = roots.get(parent);
+        if (root == null) {
+            Path program = NativeCode.keeper();
+            Process keeper = new ProcessBuilder(program.toString(), "folder", parent.toString())
+                    .redirectErrorStream(true)
+                    .start();
+            String line = new BufferedReader(new InputStreamReader(keeper.getInputStream(), UTF_8)).readLine();
+            if (line == null || !line.startsWith("/")) {
+                throw new ServerException(
+                        Reason.UNAVAILABLE,
+                        "Ariadne " + line + ". Name a folder that the server's user can write to with -D"
+                                + PARENT_PROPERTY + ".");
+            }
+            root = new Root(Path.of(line), program, keeper);
+            roots.put(parent, root);
+        }
+        return root;
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /**
+     * Starts a program in this folder.
+     *
+     * @param name names the program in messages
+     * @param environment the whole environment of the program
+     */
+    public ServerProcess start(String name, Map<String, String> environment, List<String> command) throws IOException {
+        Path log = path.resolve("output-" + processes.size());
+        List<String> words = new ArrayList<>(List.of(keeper.toString(), "run", log.toString()));
+        environment.forEach((variable, value) -> words.add(variable + "=" + value));
+        words.addAll(command);
+        Process process = new ProcessBuilder(words)
+                .directory(path.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        ServerProcess started = new ServerProcess(name, process, log);
+        processes.add(started);
+        return started;
+    }
+
+    /** Runs a program to its end, and returns its output. Throws unless it exits with status 0. */
+    public String run(Map<String, String> environment, List<String> command) throws IOException {
+        try (ServerProcess process = start(command.get(0), environment, command)) {
+            process.awaitSuccess();
+            return process.output();
+        }
+    }
+
+    /** Copies a file or a tree into this folder, so that the copy belongs to the server's user. */
+    public void copy(Path source, String name) throws IOException {
+        String copier = NativeCode.findProgram("cp").map(Path::toString).orElse("cp");
+        run(Map.of(), List.of(copier, "-R", source.toString(), name));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (ServerProcess process : processes) {
+            process.close();
+        }
+        if (!Files.exists(path)) {
+            return;
+        }
+        Files.walkFileTree(path, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.delete(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure) throws IOException {
+                Files.delete(folder);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+}

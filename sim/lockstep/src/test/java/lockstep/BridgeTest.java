@@ -1,0 +1,169 @@
+package lockstep;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.ClientConnection;
+import dev.ariadne.sim.lockstep.RealServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tests the bridge with a server that is a plain object, so that no native code is needed. */
+class BridgeTest {
+    private static final int PORT = 7000;
+
+    /** Echoes lines. It responds to "later" after a minute, and resets the connection at "reset". */
+    private static final class Echo implements RealServer {
+        final Bridge<Echo> bridge;
+        final List<String> calls = new ArrayList<>();
+        ClientConnection last;
+        long deadline = NEVER;
+
+        Echo(Bridge<Echo> bridge) {
+            this.bridge = bridge;
+        }
+
+        void say(String line) {
+            last.send(line.getBytes(UTF_8), () -> line);
+        }
+
+        @Override
+        public Session accept(ClientConnection client) {
+            last = client;
+            return new Session() {
+                @Override
+                public void receive(byte[] data) {
+                    String line = new String(data, UTF_8);
+                    switch (line.strip()) {
+                        case "later" -> deadline = bridge.monotonicMicros() + 60_000_000;
+                        case "reset" -> client.reset();
+                        case "time" -> say(bridge.epochMicros() / 1_000 + "\n");
+                        default -> say(line);
+                    }
+                }
+
+                @Override
+                public void hangUp() {
+                    calls.add("hang up");
+                }
+            };
+        }
+
+        @Override
+        public long deadline() {
+            return deadline;
+        }
+
+        @Override
+        public void runTimers() {
+            if (deadline <= bridge.monotonicMicros()) {
+                deadline = NEVER;
+                say("now\n");
+            }
+        }
+
+        @Override
+        public void start() {
+            calls.add("start");
+        }
+
+        @Override
+        public void kill() {
+            calls.add("kill");
+        }
+
+        @Override
+        public void stop() {
+            calls.add("stop");
+            say("goodbye\n");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static Bridge<Echo> echo(Sim sim) {
+        return new Bridge<>(sim, "echo", "echo", PORT, Echo::new);
+    }
+
+    private static String exchange(String request) throws IOException {
+        try (Socket socket = new Socket("echo", PORT)) {
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+        }
+    }
+
+    @SimTest(seeds = 2)
+    void relays_data_and_reports_the_end_of_a_connection(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        assertThat(sim.call(() -> exchange("hello\n"))).isEqualTo("hello");
+        sim.runFor(Duration.ofSeconds(1));
+        assertThat(bridge.server().calls).containsExactly("start", "hang up");
+    }
+
+    @SimTest(seeds = 2)
+    void the_server_follows_the_clocks_of_its_machine(Sim sim) {
+        echo(sim).machine().setClock(Duration.ofHours(1));
+        assertThat(sim.call(() -> exchange("later\n"))).isEqualTo("now");
+        assertThat(sim.world().now()).isBetween(60_000_000_000L, 60_100_000_000L);
+        long ahead = sim.call(() -> Long.parseLong(exchange("time\n")) - System.currentTimeMillis());
+        assertThat(ahead).isBetween(3_599_900L, 3_600_000L);
+    }
+
+    @SimTest(seeds = 2)
+    void the_server_can_reset_a_connection(Sim sim) {
+        echo(sim);
+        String outcome = sim.call(() -> {
+            try {
+                return exchange("reset\n");
+            } catch (IOException e) {
+                return e.getMessage();
+            }
+        });
+        assertThat(outcome).isEqualTo("Connection reset");
+    }
+
+    @SimTest(seeds = 2)
+    void output_of_a_direct_call_reaches_a_waiting_client(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        sim.after(Duration.ofSeconds(5), () -> bridge.call(server -> {
+            server.say("news\n");
+            return null;
+        }));
+        assertThat(sim.call(() -> exchange(""))).isEqualTo("news");
+    }
+
+    @SimTest(seeds = 2)
+    void a_graceful_stop_reaches_the_server_and_its_clients(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        sim.after(Duration.ofSeconds(5), bridge.machine()::stop);
+        assertThat(sim.call(() -> exchange(""))).isEqualTo("goodbye");
+        sim.runFor(Duration.ofSeconds(2));
+        bridge.machine().start();
+        sim.awaitReady();
+        assertThat(bridge.server().calls).containsExactly("start", "stop", "start");
+    }
+
+    @SimTest(seeds = 2)
+    void the_server_is_killed_once_for_each_crash(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        sim.awaitReady();
+        bridge.machine().kill();
+        List<String> whileDown = bridge.call(server -> List.copyOf(server.calls));
+        assertThat(whileDown).containsExactly("start", "kill", "start");
+        bridge.machine().start();
+        sim.awaitReady();
+        bridge.machine().powerOff();
+        bridge.machine().start();
+        sim.awaitReady();
+        assertThat(bridge.server().calls).containsExactly("start", "kill", "start", "kill", "start");
+    }
+}

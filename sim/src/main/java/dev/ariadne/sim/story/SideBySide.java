@@ -1,0 +1,75 @@
+package dev.ariadne.sim.story;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The steps of two concurrent actors, such as two transactions, in the order in which they happened.
+ *
+ * @param left the heading of the left column
+ * @param right the heading of the right column
+ */
+public record SideBySide(String left, String right, List<Step> steps) {
+    private static final int COLUMN_WIDTH = 46;
+
+    /**
+     * One row of the table.
+     *
+     * @param time nanoseconds of simulated time
+     * @param source the source line, or an empty string
+     */
+    public record Step(long time, boolean isLeft, String text, String source) {
+        String timeText() {
+            return String.format(Locale.ROOT, "%d.%06d s", time / 1_000_000_000, time / 1_000 % 1_000_000);
+        }
+    }
+
+    public SideBySide {
+        steps = List.copyOf(steps);
+    }
+
+    /** Renders the table as plain text. */
+    List<String> lines() {
+        int timeWidth =
+                steps.stream().mapToInt(step -> step.timeText().length()).max().orElse(1);
+        String format = "%" + timeWidth + "s | %-" + COLUMN_WIDTH + "s | %s";
+        List<String> lines = new ArrayList<>();
+        List<String> leftHeading = wrap(left);
+        List<String> rightHeading = wrap(right);
+        for (int i = 0; i < Math.max(leftHeading.size(), rightHeading.size()); i++) {
+            lines.add(format.formatted("", lineOrEmpty(leftHeading, i), lineOrEmpty(rightHeading, i)));
+        }
+        String rule = "-".repeat(COLUMN_WIDTH);
+        lines.add("-".repeat(timeWidth) + "-+-" + rule + "-+-" + rule);
+        for (Step step : steps) {
+            List<String> cell = wrap(step.text());
+            if (!step.source().isEmpty()) {
+                cell.add("  at " + step.source());
+            }
+            for (int i = 0; i < cell.size(); i++) {
+                String time = i == 0 ? step.timeText() : "";
+                lines.add(format.formatted(time, step.isLeft() ? cell.get(i) : "", step.isLeft() ? "" : cell.get(i)));
+            }
+        }
+        return lines.stream().map(String::stripTrailing).toList();
+    }
+
+    /** Wraps at spaces, and splits a word that is wider than the column, such as a generated list of column names. */
+    private static List<String> wrap(String text) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (rest.length() > COLUMN_WIDTH) {
+            int space = rest.lastIndexOf(' ', COLUMN_WIDTH);
+            int end = space > 0 ? space : COLUMN_WIDTH;
+            lines.add(rest.substring(0, end));
+            rest = rest.substring(end).stripLeading();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    private static String lineOrEmpty(List<String> lines, int index) {
+        return index < lines.size() ? lines.get(index) : "";
+    }
+}

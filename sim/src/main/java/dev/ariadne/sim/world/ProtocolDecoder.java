@@ -1,0 +1,16 @@
+package dev.ariadne.sim.world;
+
+import dev.ariadne.sim.Internal;
+
+/**
+ * Describes the data of one TCP connection in the terms of its protocol, for example as SQL statements and their results. Each end of the
+ * connection has its own decoder, which receives all data of both directions in order. A decoder must accept malformed data.
+ */
+@Internal
+public interface ProtocolDecoder {
+    /** Returns one line for the messages that the next bytes from the client complete, or an empty string if they complete none. */
+    String request(byte[] data, int length);
+
+    /** Like {@link #request}, for the next bytes from the server. */
+    String response(byte[] data, int length);
+}
