@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
