@@ -29,6 +29,7 @@
     <module>bom</module>
     <module>raft</module>
     <module>kvstore</module>
+    <module>kvstore/cli</module>
     <module>sim/agent</module>
     <module>sim</module>
     <module>sim/kafka</module>
@@ -512,6 +513,9 @@
     <profile>
       <!-- `-P release` adds jars of sources and documentation, and the archive. -->
       <id>release</id>
+      <properties>
+        <api.sources>${project.build.directory}/api-sources</api.sources>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -528,10 +532,52 @@
             </executions>
           </plugin>
           <plugin>
+            <!-- Javadoc cannot filter by annotation, so it reads a copy of the sources in which @Internal elements are tagged @hidden. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>api-sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <delete dir="${api.sources}" quiet="true"/>
+                    <mkdir dir="${api.sources}"/>
+                    <copy todir="${api.sources}">
+                      <fileset dir="${project.basedir}" includes="src/main/java/**/*.java"/>
+                      <cutdirsmapper dirs="3"/>
+                    </copy>
+                    <!-- Javadoc uses the last comment before the annotations of a type or member. -->
+                    <replaceregexp match="^(( *@\w.*\R)* *@Internal\b)" replace="/** @hidden */\1" flags="gm" encoding="UTF-8">
+                      <fileset dir="${api.sources}" excludes="**/package-info.java"/>
+                    </replaceregexp>
+                    <pathconvert property="internal.packages" pathsep=",">
+                      <fileset dir="${api.sources}" includes="**/package-info.java">
+                        <containsregexp expression="^@Internal\b"/>
+                      </fileset>
+                      <packagemapper from="${api.sources}/*/package-info.java" to="*" handledirsep="true"/>
+                    </pathconvert>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.11.3</version>
             <configuration>
+              <sourcepath>${api.sources}</sourcepath>
+              <!-- The API refers to classes of the internal packages. -->
+              <additionalOptions>
+                <option>-sourcepath '${api.sources}'</option>
+              </additionalOptions>
+              <excludePackageNames>${internal.packages}</excludePackageNames>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
               <!-- The sources have no module-info, and the build must not use the network. -->

@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-kvstore-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -104,7 +104,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
-              <additionalOptions>
+              <additionalOptions combine.children="append">
                 <option>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</option>
                 <option>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</option>
               </additionalOptions>

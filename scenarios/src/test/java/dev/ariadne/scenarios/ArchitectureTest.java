@@ -46,7 +46,13 @@ class ArchitectureTest {
     /** The packages of each module. A package may depend only on those listed before it. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("raft.membership", "raft.log", "raft.core", "raft.codec", "raft.storage", "raft.node", "raft.host"),
-            List.of("kvstore.command", "kvstore.machine", "kvstore.server", "kvstore.client", "kvstore.host"),
+            List.of(
+                    "kvstore.command",
+                    "kvstore.machine",
+                    "kvstore.server",
+                    "kvstore.client",
+                    "kvstore.host",
+                    "kvstore.cli"),
             List.of(
                     "sim.hook",
                     "sim.agent",
@@ -112,6 +118,7 @@ class ArchitectureTest {
     private static final String[] REAL_WORLD = {
         "dev.ariadne.raft.host..",
         "dev.ariadne.kvstore.host..",
+        "dev.ariadne.kvstore.cli..",
         "dev.ariadne.sim.hook..",
         "dev.ariadne.sim.agent..",
         "dev.ariadne.sim.thread..",
@@ -136,7 +143,9 @@ class ArchitectureTest {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 String name = type.getPackageName();
-                return FORWARDER.test(type) ? SliceIdentifier.ignore() : SliceIdentifier.of(name.startsWith(KNOSSOS) ? KNOSSOS : name);
+                return FORWARDER.test(type)
+                        ? SliceIdentifier.ignore()
+                        : SliceIdentifier.of(name.startsWith(KNOSSOS) ? KNOSSOS : name);
             }
 
             @Override

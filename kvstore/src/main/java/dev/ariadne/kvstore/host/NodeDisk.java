@@ -107,12 +107,14 @@ final class NodeDisk implements Closeable {
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
         if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
+            String launcher = System.getProperty("ariadne.command", "./ariadne");
             throw new IOException(
                     disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                             + config.cluster() + ": " + known
                             + ". If this is the wrong directory, select another with --data. If all addresses have changed,"
-                            + " create a single-node cluster from the directory with the highest last entry (see ./ariadne wal verify "
-                            + config.data() + ") and let the other nodes join it: ./ariadne restore " + config.data()
+                            + " create a single-node cluster from the directory with the highest last entry (see "
+                            + launcher + " wal verify " + config.data() + ") and let the other nodes join it: "
+                            + launcher + " restore " + config.data()
                             + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY");
         }
     }

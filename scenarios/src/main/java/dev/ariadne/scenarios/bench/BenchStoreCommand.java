@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.bench;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.run.NodeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,11 @@
 package dev.ariadne.scenarios.cli;
 
-import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.kvstore.cli.BackupCommand;
+import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.kvstore.cli.RestoreCommand;
+import dev.ariadne.kvstore.cli.SnapshotCommand;
+import dev.ariadne.kvstore.cli.WalCommand;
 import dev.ariadne.scenarios.bench.BenchCommand;
 import dev.ariadne.scenarios.cli.check.CheckCommand;
 import dev.ariadne.scenarios.cli.check.ConvertCommand;
@@ -14,20 +19,11 @@ import dev.ariadne.scenarios.determinism.TwinCommand;
 import dev.ariadne.scenarios.planted.BugsCommand;
 import dev.ariadne.scenarios.planted.HuntCommand;
 import dev.ariadne.scenarios.planted.NeedsCommand;
-import dev.ariadne.scenarios.run.BackupCommand;
 import dev.ariadne.scenarios.run.Launcher;
-import dev.ariadne.scenarios.run.NodeCommand;
-import dev.ariadne.scenarios.run.RestoreCommand;
-import dev.ariadne.scenarios.run.SnapshotCommand;
-import dev.ariadne.scenarios.run.UsageException;
-import dev.ariadne.scenarios.run.WalCommand;
-import java.nio.file.FileSystemException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -85,13 +81,7 @@ public class Main implements Runnable {
     /** Runs a command and exits with its status. */
     public static void main(String[] args) {
         String[] known = args.length == 0 ? new String[] {"--help"} : args;
-        try {
-            System.exit(commandLine(known).execute(args));
-        } catch (OutOfMemoryError e) {
-            System.err.println("ariadne: out of memory (" + e.getMessage() + "); the heap limit is "
-                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with JAVA_TOOL_OPTIONS=-Xmx<size>");
-            System.exit(CommandLine.ExitCode.USAGE);
-        }
+        CommandLines.runAndExit(() -> commandLine(known).execute(args));
     }
 
     /** Builds the parser with only the requested command where possible, which halves the start-up time. */
@@ -106,26 +96,7 @@ public class Main implements Runnable {
         } else if (!first.equals("--version")) {
             (called.isEmpty() || first.equals("help") ? COMMANDS : called).forEach(commandLine::addSubcommand);
         }
-        IExecutionExceptionHandler handler = (e, command, result) -> {
-            String line = explain(e);
-            if (line == null) {
-                throw e;
-            }
-            command.getErr().println("ariadne: " + line);
-            return CommandLine.ExitCode.USAGE;
-        };
-        return commandLine
-                .setUsageHelpWidth(110)
-                .setExecutionStrategy(Main::execute)
-                .setExecutionExceptionHandler(handler)
-                .setParameterExceptionHandler((e, line) -> {
-                    CommandLine command = e.getCommandLine();
-                    command.getErr()
-                            .println("ariadne: " + e.getMessage() + " (see '" + Launcher.command() + " " + path(command)
-                                    + "--help')");
-                    return CommandLine.ExitCode.USAGE;
-                })
-                .setCaseInsensitiveEnumValuesAllowed(true);
+        return CommandLines.configure(commandLine).setExecutionStrategy(Main::execute);
     }
 
     /** Describes a command for the list of commands, without loading its options. */
@@ -148,20 +119,6 @@ public class Main implements Runnable {
             return CommandLine.ExitCode.OK;
         }
         return new CommandLine.RunLast().execute(parsed);
-    }
-
-    /** Returns a one-line message for a usage or file error, or null for an internal error. */
-    private static @Nullable String explain(Exception e) {
-        if (e instanceof UsageException) {
-            return e.getMessage();
-        } else if (e instanceof FileSystemException failed) {
-            return FileErrors.line(failed);
-        }
-        return null;
-    }
-
-    private static String path(CommandLine command) {
-        return command.getParent() == null ? "" : command.getCommandName() + " ";
     }
 
     @Override

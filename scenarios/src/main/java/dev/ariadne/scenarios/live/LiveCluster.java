@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.kvstore.cli.AdjustableClock;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.live.ClusterFile.Place;
@@ -183,8 +184,8 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Returns the control for a node's clock. It affects only processes started after the first call for that node. */
-    WrongClock.Ruler ruler(int id) throws IOException {
-        return WrongClock.ruler(clock(id));
+    AdjustableClock.Control clockControl(int id) throws IOException {
+        return AdjustableClock.control(clock(id));
     }
 
     private Path clock(int id) {

@@ -208,7 +208,7 @@ final class LiveNemesis {
     /** Speeds up a node's clock by the given parts per million until {@link #healAll}. */
     void drift(int id, long ppm) throws IOException {
         log.begin(clock(id), nanos -> new Fault.Drift(id, ppm, nanos));
-        cluster.ruler(id).drift(ppm);
+        cluster.clockControl(id).drift(ppm);
         drifting.add(id);
     }
 
@@ -216,12 +216,12 @@ final class LiveNemesis {
     void skipClock(int id, long nanos) throws IOException {
         log.begin("skip", unused -> new Fault.SkipClock(id, nanos));
         log.end("skip");
-        cluster.ruler(id).skip(nanos);
+        cluster.clockControl(id).skip(nanos);
     }
 
     private void healClocks() throws IOException {
         for (int id : drifting) {
-            cluster.ruler(id).drift(0);
+            cluster.clockControl(id).drift(0);
             log.end(clock(id));
         }
         drifting.clear();

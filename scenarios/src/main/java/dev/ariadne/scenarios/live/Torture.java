@@ -129,7 +129,7 @@ public final class Torture implements Closeable {
         skipped.forEach(line -> out.accept("skipped: " + line));
         FaultInjector injector = new FaultInjector(cluster, nemesis, random, options.plant(), disk, diskOf);
         for (int id : cluster.places()) {
-            var unused = cluster.ruler(id);
+            var unused = cluster.clockControl(id);
         }
         cluster.startAll();
         var unused = awaitServing(options.nodes());

@@ -1,84 +1,30 @@
 package dev.ariadne.scenarios.live;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import dev.ariadne.kvstore.cli.AdjustableClock;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that another process can distort. A shared file holds its drift and the total of its forward jumps.
- * The clock never goes backwards, and restarts from zero in each process. Thread-safe.
+ * The former name of {@link AdjustableClock}.
+ *
+ * @deprecated use {@link AdjustableClock}
  */
+@Deprecated
 public final class WrongClock implements LongSupplier {
-    private static final int PPM_AT = 0;
-    private static final int SKIPPED_AT = Long.BYTES;
-    private static final int BYTES = 2 * Long.BYTES;
-    private static final double MILLION = 1e6;
+    private final LongSupplier clock;
 
-    private final ByteBuffer file;
-    private final LongSupplier truth;
-    private long readAt;
-    private long skipped;
-
-    /** The last reading, including the fraction that drift produces. */
-    private double shown;
-
-    WrongClock(ByteBuffer file, LongSupplier truth) {
-        this.file = file;
-        this.truth = truth;
-        readAt = truth.getAsLong();
-        skipped = file.getLong(SKIPPED_AT);
+    private WrongClock(LongSupplier clock) {
+        this.clock = clock;
     }
 
-    /** Returns a clock that the given file controls. If the file does not exist yet, the clock runs correctly. */
+    /** Returns a clock that the given file controls. */
     public static LongSupplier ruledBy(Path file) throws IOException {
-        return new WrongClock(map(file), System::nanoTime);
+        return new WrongClock(AdjustableClock.controlledBy(file));
     }
 
-    /** Returns the control for the clock that uses the given file. The clock runs correctly until it is changed. */
-    static Ruler ruler(Path file) throws IOException {
-        return new Ruler(map(file));
-    }
-
-    private static ByteBuffer map(Path file) throws IOException {
-        try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
-            return opened.getChannel().map(MapMode.READ_WRITE, 0, BYTES);
-        }
-    }
-
-    /** Returns the nanoseconds since an arbitrary origin. */
     @Override
-    public synchronized long getAsLong() {
-        long now = truth.getAsLong();
-        long skippedNow = file.getLong(SKIPPED_AT);
-        shown += (now - readAt) * (1 + file.getLong(PPM_AT) / MILLION) + (skippedNow - skipped);
-        readAt = now;
-        skipped = skippedNow;
-        return (long) shown;
-    }
-
-    /** Distorts a clock, with effect from its next reading. Not thread-safe. */
-    static final class Ruler {
-        private final ByteBuffer file;
-
-        private Ruler(ByteBuffer file) {
-            this.file = file;
-        }
-
-        /** Sets the drift in parts per million. Positive values are faster, and 0 is the correct rate. */
-        void drift(long ppm) {
-            checkArgument(ppm >= -MILLION, "a clock cannot go back: %s ppm", ppm);
-            file.putLong(PPM_AT, ppm);
-        }
-
-        /** Makes the clock jump forward by the given time. */
-        void skip(long nanos) {
-            checkArgument(nanos >= 0, "a clock cannot go back: %s ns", nanos);
-            file.putLong(SKIPPED_AT, file.getLong(SKIPPED_AT) + nanos);
-        }
+    public long getAsLong() {
+        return clock.getAsLong();
     }
 }

@@ -1,30 +1,30 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.kvstore.cli.CommandLines;
+
 /**
  * Information from the launcher script. An installed archive's launcher passes the name by which it was called; a
  * checkout's launcher passes nothing.
  */
 public final class Launcher {
     /** The text that {@code --version} prints. */
-    public static final String VERSION = "Ariadne 0.2.0";
+    public static final String VERSION = CommandLines.VERSION;
 
     /** The class that the launcher starts. Commands that need a second JVM start the same class. */
     public static final String MAIN_CLASS = "dev.ariadne.scenarios.cli.Main";
 
-    private static final String PROPERTY = "ariadne.command";
-
     /** The launcher's name as a variable for help texts. */
-    public static final String VARIABLE = "${sys:" + PROPERTY + ":-./ariadne}";
+    public static final String VARIABLE = CommandLines.LAUNCHER;
 
     private Launcher() {}
 
     /** Returns the launcher's name, which users type before a command. */
     public static String command() {
-        return System.getProperty(PROPERTY, "./ariadne");
+        return CommandLines.launcher();
     }
 
     /** Whether this is an installed archive, which has no sources. */
     public static boolean isInstalled() {
-        return System.getProperty(PROPERTY) != null;
+        return System.getProperty(CommandLines.LAUNCHER_PROPERTY) != null;
     }
 }

@@ -1,70 +1,9 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.kvstore.host.Backup;
-import dev.ariadne.raft.storage.FileErrors;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Path;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-
-/** Inspects a snapshot or a backup. Both have the same format. */
-@Command(
-        name = "snapshot",
-        mixinStandardHelpOptions = true,
-        description = {"Inspects a snapshot or a backup. Both have the same format.", ""},
-        footer = {"", "Exit codes: 0 intact, 1 corrupt, 2 usage error or missing file."})
-public final class SnapshotCommand implements Runnable {
-    /** Longest part of a key or value that is shown. */
-    private static final int SHOWN_MAX = 60;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-    }
-
-    @Command(name = "dump", description = "Verifies a file and prints its keys and sessions.")
-    int dump(@Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
-        Backup backup;
-        try {
-            backup = Backup.read(file);
-        } catch (IOException e) {
-            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-            return file.toFile().isFile() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.USAGE;
-        }
-        PrintWriter out = spec.commandLine().getOut();
-        var state = backup.state();
-        out.println("cluster " + backup.clusterId() + ", up to entry "
-                + backup.snapshot().last() + ", members "
-                + backup.snapshot().configuration().members() + " at "
-                + backup.snapshot().addresses());
-        out.println("keys " + state.map().size() + ", sessions "
-                + state.sessions().size() + " of at most " + state.sessions().max());
-        state.map().forEach((key, stored) -> {
-            if (!out.checkError()) { // Stop once the reader has closed the pipe.
-                out.println("key " + shown(key.toString()) + "  revision " + stored.revision() + "  value "
-                        + shown(stored.value().toString()) + "  ("
-                        + stored.value().length() + " bytes)");
-            }
-        });
-        state.sessions().byId().forEach((id, session) -> {
-            if (!out.checkError()) {
-                out.println("session " + id + "  last used at " + session.lastUse() + "  sequence " + session.sequence()
-                        + "  " + shown(session.result().toString()));
-            }
-        });
-        out.flush();
-        return CommandLine.ExitCode.OK;
-    }
-
-    private static String shown(String text) {
-        return text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
-    }
-}
+/**
+ * The former name of {@link dev.ariadne.kvstore.cli.SnapshotCommand}.
+ *
+ * @deprecated use the class in {@code dev.ariadne.kvstore.cli}
+ */
+@Deprecated
+public final class SnapshotCommand extends dev.ariadne.kvstore.cli.SnapshotCommand {}

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.run;
 
 /** Reports invalid user input. The message is one line that names the input and the expected form. */
-public final class UsageException extends RuntimeException {
+public final class UsageException extends dev.ariadne.kvstore.cli.UsageException {
     private static final long serialVersionUID = 1;
 
     public UsageException(String message) {

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.kvstore.cli.StoreMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * that print their arguments.
  */
 class LauncherTest {
-    private static final List<String> MODULES = List.of("raft", "kvstore", "sim/agent", "sim", "checker", "scenarios");
+    private static final List<String> MODULES =
+            List.of("raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "checker", "scenarios");
 
     @TempDir
     private Path temporary;
@@ -38,10 +40,13 @@ class LauncherTest {
         Files.writeString(home.resolve("template/build.gradle.kts"), "");
         Files.writeString(Files.createDirectory(temporary.resolve("repository")).resolve("some.jar"), "a library");
         script("java", "echo \"$@\"; echo \"$LC_ALL\"");
-        script(
-                "mvn",
-                "for a; do case $a in -Dmdep.outputFile=*) echo \"$PWD/raft/target/classes:" + temporary
-                        + "/repository/some.jar\" >\"${a#*=}\";; esac; done; echo built >>" + temporary + "/builds");
+        script("mvn", """
+                for a; do case $a in -Dmdep.outputFile=*) list=${a#*=};; esac; done
+                mkdir -p kvstore/cli/target
+                store=$PWD/raft/target/classes:TEMPORARY/repository/some.jar
+                echo "$store" >"kvstore/cli/$list"
+                echo "$store:$PWD/sim/target/classes" >"scenarios/$list"
+                echo built >>TEMPORARY/builds""".replace("TEMPORARY", temporary.toString()));
     }
 
     private void script(String name, String text) throws IOException {
@@ -52,7 +57,7 @@ class LauncherTest {
 
     @Test
     void build_needs_no_maven_repository_and_can_be_moved() throws Exception {
-        String built = run();
+        String built = run("node");
         assertThat(built)
                 .contains(" node --id 1")
                 .contains(home + "/scenarios/target/lib/some.jar")
@@ -61,18 +66,26 @@ class LauncherTest {
         Path moved = temporary.resolve("moved");
         Files.move(home, moved);
         home = moved;
-        assertThat(run()).isEqualTo(built.replace("/built/", "/moved/"));
+        assertThat(run("node")).isEqualTo(built.replace("/built/", "/moved/"));
         assertThat(temporary.resolve("builds")).hasContent("built");
     }
 
     @Test
+    void only_the_commands_of_the_store_run_without_the_simulator() throws Exception {
+        for (String command : List.of("node", "backup", "restore", "wal", "snapshot")) {
+            assertThat(run(command)).contains(StoreMain.class.getName()).doesNotContain("/sim/");
+        }
+        assertThat(run("fuzz")).contains(Main.class.getName(), "/sim/");
+    }
+
+    @Test
     void a_service_without_a_locale_can_name_any_file() throws Exception {
-        assertThat(run()).endsWith("\nC.UTF-8\n");
+        assertThat(run("node")).endsWith("\nC.UTF-8\n");
     }
 
     /** Runs the launcher in the environment of a service, without a home directory or a locale. */
-    private String run() throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(home.resolve("ariadne").toString(), "node", "--id", "1");
+    private String run(String command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("ariadne").toString(), command, "--id", "1");
         builder.environment().clear();
         builder.environment().put("PATH", temporary.resolve("bin") + ":/usr/bin:/bin");
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -2,6 +2,11 @@ package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.kvstore.cli.BackupCommand;
+import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.kvstore.cli.RestoreCommand;
+import dev.ariadne.kvstore.cli.SnapshotCommand;
+import dev.ariadne.kvstore.cli.WalCommand;
 import dev.ariadne.scenarios.cli.check.CheckCommand;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.IOException;
@@ -32,7 +37,12 @@ class MainTest {
         Map<Object, Object> former = Map.of(
                 new dev.ariadne.scenarios.run.Main(), new Main(),
                 new dev.ariadne.scenarios.run.CheckCommand(), new CheckCommand(),
-                new dev.ariadne.scenarios.run.DemoCommand(), new DemoCommand());
+                new dev.ariadne.scenarios.run.DemoCommand(), new DemoCommand(),
+                new dev.ariadne.scenarios.run.NodeCommand(), new NodeCommand(),
+                new dev.ariadne.scenarios.run.BackupCommand(), new BackupCommand(),
+                new dev.ariadne.scenarios.run.RestoreCommand(), new RestoreCommand(),
+                new dev.ariadne.scenarios.run.WalCommand(), new WalCommand(),
+                new dev.ariadne.scenarios.run.SnapshotCommand(), new SnapshotCommand());
         former.forEach((old, current) -> assertThat(new CommandLine(old).getUsageMessage())
                 .isEqualTo(new CommandLine(current).getUsageMessage()));
     }

@@ -8,7 +8,7 @@ import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
-import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

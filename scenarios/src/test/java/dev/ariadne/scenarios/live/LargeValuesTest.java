@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.scenarios.run.NodeCommand;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

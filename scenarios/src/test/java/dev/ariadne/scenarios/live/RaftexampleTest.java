@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.run.ShownCode;
 import java.io.IOException;
 import java.net.BindException;

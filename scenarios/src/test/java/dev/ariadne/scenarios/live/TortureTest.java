@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
-import dev.ariadne.scenarios.run.NodeCommand;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.live.LiveCluster;
 import java.io.IOException;
 import java.nio.file.Files;

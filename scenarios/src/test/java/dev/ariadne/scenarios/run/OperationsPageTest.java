@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ariadne.kvstore.cli.NodeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

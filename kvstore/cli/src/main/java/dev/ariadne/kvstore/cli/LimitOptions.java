@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.kvstore.cli;
 
 import dev.ariadne.kvstore.host.HttpLimits;
 import java.time.Duration;

@@ -1,10 +1,9 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.kvstore.host.HttpLimits;
-import dev.ariadne.scenarios.live.LiveCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -68,53 +66,6 @@ class NodeCommandTest {
         complains(USAGE, "'nonsense' is not an address", "--listen", "nonsense");
         complains(USAGE, "node 1 at 127.0.0.1:1 is not one of the initial members", "--listen", "127.0.0.1:1");
         complains(CANNOT_RUN, "node 1 cannot join: no member responded", "--join");
-    }
-
-    @Test
-    @Tag("live")
-    void process_stops_on_request_and_rejects_a_corrupted_log() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
-            Process node = cluster.start(1);
-            Path log = temporary.resolve("node-1/wal-0000000000000001");
-            int port = cluster.servers().values().iterator().next().port();
-            String serves = ":" + port + ", other nodes at ";
-            while (node.isAlive() && !Files.readString(cluster.log(1)).contains(serves)) {
-                assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();
-            }
-            node.getOutputStream().close();
-            assertThat(node.waitFor(120, TimeUnit.SECONDS)).isTrue();
-            assertThat(node.exitValue()).isZero();
-
-            byte[] bytes = Files.readAllBytes(log);
-            bytes[30] ^= 1;
-            Files.write(log, bytes);
-            Files.delete(cluster.log(1));
-            Process damaged = cluster.start(1);
-            assertThat(damaged.waitFor(120, TimeUnit.SECONDS)).isTrue();
-            assertThat(damaged.exitValue()).isEqualTo(CANNOT_RUN);
-            assertThat(Files.readAllLines(cluster.log(1)))
-                    .filteredOn(line -> !line.startsWith("SLF4J")) // SLF4J is on the class path only in tests
-                    .singleElement()
-                    .asString()
-                    .startsWith("ariadne: " + temporary.resolve("node-1") + " is damaged: " + log.getFileName() + ": ");
-        }
-    }
-
-    @Test
-    @Tag("live")
-    void process_shuts_down_on_sigterm_and_exits_with_0() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
-            Process node = cluster.start(1);
-            while (node.isAlive() && !Files.readString(cluster.log(1)).contains("node 1 serves clients at ")) {
-                assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();
-            }
-            assertThat(node.toHandle().destroy()).isTrue(); // Process.destroy would also close standard input
-            assertThat(node.waitFor(120, TimeUnit.SECONDS)).isTrue();
-            assertThat(node.exitValue()).isZero();
-            assertThat(Files.readAllLines(cluster.log(1)))
-                    .anyMatch(line -> line.matches(".*INFO ariadne .*node=1 .*cluster=.* started"))
-                    .anyMatch(line -> line.matches(".*INFO ariadne .*node=1 stopping"));
-        }
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.kvstore.cli;
 
 import dev.ariadne.kvstore.host.Security;
 import java.io.IOException;

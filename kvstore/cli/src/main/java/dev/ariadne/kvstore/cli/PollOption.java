@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.kvstore.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;

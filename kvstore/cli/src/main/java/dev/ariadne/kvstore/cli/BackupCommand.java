@@ -1,0 +1,80 @@
+package dev.ariadne.kvstore.cli;
+
+import dev.ariadne.kvstore.host.Access;
+import dev.ariadne.kvstore.host.Backup;
+import dev.ariadne.kvstore.host.BackupCall;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.storage.FileErrors;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Writes a consistent backup of a running cluster to a file. */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Writes a consistent backup of a running cluster to a file.",
+            "",
+            "The backup contains every write that was acknowledged before it began. The file gets its "
+                    + "final name only after verification. Use 'restore' to start a new cluster from it.",
+            ""
+        },
+        footer = {"", "Exit codes: 0 written and verified, 1 the backup failed, 2 usage error."})
+public class BackupCommand implements Callable<Integer> {
+    private static final String HTTPS = "https://";
+
+    @Parameters(paramLabel = "FILE", description = "Backup file to create. It must not exist.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private Path file;
+
+    @Option(
+            names = "--from",
+            defaultValue = "http://127.0.0.1:9121",
+            description = "Client address of any node. Default: ${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private String from;
+
+    @Option(names = "--ca", description = "CA certificate (PEM) that signs the nodes' certificates. Enables HTTPS.")
+    private @Nullable Path authority;
+
+    @Option(names = "--token-file", description = "File whose first line is an administrator's token.")
+    private @Nullable Path tokens;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        Address node;
+        try {
+            boolean isTls = from.startsWith(HTTPS);
+            if (isTls && authority == null) {
+                throw new UsageException("an https address in --from needs --ca, the CA certificate of the nodes");
+            }
+            node = Address.parse(isTls ? from.substring(HTTPS.length()) : from);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+        try {
+            Backup backup = BackupCall.to(node, Access.of(authority, tokens)).into(file);
+            PrintWriter out = spec.commandLine().getOut();
+            out.println(file + ": keys " + backup.state().map().size() + ", revision "
+                    + backup.snapshot().index());
+            out.flush();
+            return CommandLine.ExitCode.OK;
+        } catch (IOException e) {
+            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
+            return CommandLine.ExitCode.SOFTWARE;
+        }
+    }
+}

@@ -1,0 +1,313 @@
+package dev.ariadne.kvstore.cli;
+
+import dev.ariadne.kvstore.host.KvNode;
+import dev.ariadne.kvstore.host.KvNodeConfig;
+import dev.ariadne.kvstore.host.NodeListener;
+import dev.ariadne.kvstore.server.ServerConfig;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.raft.storage.FileErrors;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs one node of the replicated key-value store. */
+@Command(
+        name = "node",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Runs one node of the replicated key-value store.",
+            "",
+            "The node accepts the flags (with one dash or two) and the HTTP requests of etcd's "
+                    + "raftexample. Unlike raftexample, it responds to a PUT only after the commit, and a GET never"
+                    + " returns a stale value.",
+            "",
+            "With an empty or missing data directory, the node starts as a founding member of a new "
+                    + "cluster, or with --join as a new member of a running cluster. Stop it with Ctrl-C.",
+            "",
+            "Every option can also be set in a file (--config) or in the environment (ARIADNE_PORT for "
+                    + "--port). The command line overrides the environment, which overrides the file.",
+            ""
+        },
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  " + CommandLines.LAUNCHER
+                    + " node --id 1 --cluster http://127.0.0.1:9021,http://127.0.0.1:9022,http://127.0.0.1:9023 --port 9121",
+            "  curl -L http://127.0.0.1:9121/my-key -XPUT -d foo",
+            "  curl -L http://127.0.0.1:9121/my-key",
+            "",
+            "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error."
+        })
+public class NodeCommand implements Callable<Integer> {
+    @Option(
+            names = {"--cluster", "-cluster"},
+            defaultValue = "http://127.0.0.1:9021",
+            split = ",",
+            description = "Comma-separated peer addresses of all nodes. Every node must get the same list. Default: "
+                    + "${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private List<String> cluster;
+
+    @Option(
+            names = {"--id", "-id"},
+            defaultValue = "1",
+            description = "ID of this node: its position in --cluster, counting from 1. Default: ${DEFAULT-VALUE}.")
+    private int id;
+
+    @Option(
+            names = {"--port", "-port"},
+            defaultValue = "9121",
+            description = "Port for clients, on the host of this node's peer address. Default: ${DEFAULT-VALUE}.")
+    private int port;
+
+    @Option(
+            names = {"--join", "-join"},
+            description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists "
+                    + "some of its nodes. Ignored once the node has joined.")
+    private boolean join;
+
+    @Option(
+            names = "--listen",
+            description = "Address on which this node listens for peers. Default: its entry in --cluster.")
+    private @Nullable String listen;
+
+    @Option(names = "--data", description = "Data directory. Default: ariadne-ID in the working directory.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--sessions",
+            defaultValue = "10000",
+            description = "Maximum number of client sessions. It must be the same on all nodes, and can never change. "
+                    + "Default: ${DEFAULT-VALUE}.")
+    private int sessions;
+
+    @Option(
+            names = "--waiting",
+            defaultValue = "10000",
+            description = "Maximum number of pending updates, of pending reads and of pending watches. Further requests"
+                    + " are rejected. Default: ${DEFAULT-VALUE}.")
+    private int waiting;
+
+    @Option(
+            names = "--changes",
+            defaultValue = "10000",
+            description = "Number of recent changes that are kept for watches. Default: ${DEFAULT-VALUE}.")
+    private int changes;
+
+    @Option(
+            names = "--snapshot-entries",
+            defaultValue = "30000",
+            description = "Number of log entries between snapshots. Each node adds up to 20 percent, depending on its "
+                    + "ID, so that nodes take snapshots at different times. Half this number of entries is kept "
+                    + "after a snapshot for lagging followers. Default: ${DEFAULT-VALUE}.")
+    private int snapshotEntries;
+
+    @Option(
+            names = "--snapshot-mib",
+            defaultValue = "64",
+            description = "Log growth in MiB that triggers a snapshot before --snapshot-entries is reached. Default: "
+                    + "${DEFAULT-VALUE}.")
+    private int snapshotMib;
+
+    @Option(
+            names = "--tick-millis",
+            defaultValue = "100",
+            description = "Heartbeat interval in milliseconds. A follower starts an election after 10 to 19 intervals "
+                    + "without a heartbeat. Default: ${DEFAULT-VALUE}.")
+    private int tickMillis;
+
+    @Option(
+            names = "--config",
+            description = "Configuration file with one 'name = value' per line. The names are those of these options.")
+    private @Nullable Path configFile;
+
+    @Option(names = "--print-config", description = "Print the effective settings and exit.")
+    private boolean printConfig;
+
+    @Mixin
+    private final PollOption poll = new PollOption();
+
+    @Mixin
+    private final LimitOptions limits = new LimitOptions();
+
+    @Mixin
+    private final SecurityOptions security = new SecurityOptions();
+
+    @Option(names = "--stop-at-eof", hidden = true, description = "Stop when standard input ends.")
+    private boolean stopAtEof;
+
+    @Option(names = "--clock", hidden = true, description = "Control file that makes this node's clock drift or skip.")
+    private @Nullable Path clock;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    private final Map<String, String> environment;
+
+    /** Completes with the reason for a failure, or with null if the node was asked to stop. */
+    private final CompletableFuture<@Nullable String> end = new CompletableFuture<>();
+
+    public NodeCommand() {
+        this(System.getenv());
+    }
+
+    /** @param environment replaces the environment variables of the process */
+    public NodeCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** Runs a node. The arguments are its flags, without the command name. */
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new NodeCommand()).execute(args));
+    }
+
+    @Override
+    public Integer call() {
+        KvNodeConfig config;
+        try {
+            new Settings(() -> new NodeCommand(Map.of()), environment).apply(spec, configFile);
+            config = config();
+        } catch (IOException e) {
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
+        } catch (IllegalArgumentException | UsageException e) {
+            return complain(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
+        }
+        if (printConfig) {
+            PrintWriter out = spec.commandLine().getOut();
+            Settings.print(spec).forEach(out::println);
+            out.flush();
+            return CommandLine.ExitCode.OK;
+        }
+        try (KvNode node = KvNode.start(
+                config, new Events(), clock == null ? System::nanoTime : AdjustableClock.controlledBy(clock))) {
+            stopOnRequest(node);
+            announce(config, node);
+            String failure = end.join();
+            return failure == null ? CommandLine.ExitCode.OK : complain(failure, CommandLine.ExitCode.SOFTWARE);
+        } catch (IllegalArgumentException e) {
+            return complain(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
+        } catch (IOException e) {
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
+        }
+    }
+
+    private KvNodeConfig config() throws IOException {
+        List<Address> addresses = cluster.stream().map(Address::parse).toList();
+        if (listen == null && (id < 1 || id > addresses.size())) {
+            throw new IllegalArgumentException(
+                    "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
+        }
+        Address own = listen == null ? addresses.get(id - 1) : Address.parse(listen);
+        return new KvNodeConfig(
+                id,
+                own,
+                addresses,
+                join,
+                new Address(own.host(), port),
+                data == null ? Path.of("ariadne-" + id) : data,
+                raft(),
+                new ServerConfig(
+                        sessions,
+                        waiting,
+                        changes,
+                        KvNodeConfig.SERVER.watchNanosMax(),
+                        KvNodeConfig.SERVER.readNanosMax()),
+                security.read(),
+                limits.read(),
+                poll.nanos());
+    }
+
+    private RaftNodeConfig raft() {
+        long staggered = snapshotEntries + (long) snapshotEntries * (id % 3) / 10;
+        return RaftNodeConfig.DEFAULT
+                .withTickNanos(tickMillis * 1_000_000L)
+                .withSnapshots(staggered, (long) snapshotMib << 20, snapshotEntries / 2);
+    }
+
+    private void announce(KvNodeConfig config, KvNode node) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("node " + id + " serves clients at " + node.url() + ", other nodes at " + config.listen()
+                + "; its data is in " + config.data());
+        out.flush();
+    }
+
+    /** SIGTERM and SIGINT run the hook, after which the JVM would not exit with 0 by itself. */
+    private void stopOnRequest(KvNode node) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            boolean isSignalled = !end.isDone();
+            if (isSignalled || end.join() == null) {
+                stop(node, isSignalled);
+                Runtime.getRuntime().halt(CommandLine.ExitCode.OK);
+            }
+        }));
+        if (stopAtEof) {
+            Thread reader = new Thread(this::awaitEof, "stop-at-eof");
+            reader.setDaemon(true);
+            reader.start();
+        }
+    }
+
+    private void stop(KvNode node, boolean isGraceful) {
+        try {
+            if (isGraceful) {
+                node.shutdown();
+            }
+            node.close(); // Waits if another thread is already closing the node.
+        } catch (IOException e) {
+            warn("stopping: " + e.getMessage());
+        }
+    }
+
+    private void awaitEof() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            warn("standard input: " + e.getMessage());
+        }
+        end.complete(null);
+    }
+
+    private final class Events implements NodeListener {
+        @Override
+        public void failed(String reason, @Nullable Throwable bug) {
+            if (bug != null) {
+                bug.printStackTrace(spec.commandLine().getErr());
+            }
+            end.complete("the node has failed: " + reason);
+        }
+
+        /** The node has already logged the line. */
+        @Override
+        public void refused(String line) {}
+
+        @Override
+        public void removed() {
+            warn("node " + id + " was removed from the cluster, and stops");
+            end.complete(null);
+        }
+    }
+
+    private void warn(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("ariadne: " + line);
+        err.flush();
+    }
+
+    private int complain(String line, int exitCode) {
+        warn(line);
+        return exitCode;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.ariadne.kvstore.cli;
+
+import dev.ariadne.kvstore.host.Backup;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.storage.FileErrors;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Creates the data directory for one node of a new cluster from a backup. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Creates the data directory for one node of a new cluster from a backup.",
+            "",
+            "The source may also be the data directory of a stopped node. Use this to recover when a "
+                    + "majority of the nodes is permanently lost.",
+            "",
+            "Run the command once for each node, with the same FILE, --cluster and --name. Then start the"
+                    + " nodes with that --cluster. New revisions and session IDs start far above the old ones.",
+            ""
+        },
+        footer = {"", "Exit codes: 0 restored, 1 corrupt backup or unusable directory, 2 usage error."})
+public class RestoreCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "FILE",
+            description = "Backup file, or the data directory of a stopped node. It is not modified.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private Path file;
+
+    @Option(
+            names = "--cluster",
+            required = true,
+            split = ",",
+            description = "Comma-separated peer addresses of all nodes of the new cluster.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private List<String> cluster;
+
+    @Option(
+            names = "--id",
+            required = true,
+            description = "ID of this node: its position in --cluster, counting from 1.")
+    private int id;
+
+    @Option(
+            names = "--data",
+            description = "Data directory to create. It must be empty or missing. Default: ariadne-ID.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--name",
+            defaultValue = "",
+            description = "Name that identifies this restore. Use a new name each time you restore the same backup to "
+                    + "the same addresses.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private String name;
+
+    @Option(
+            names = "--sessions",
+            defaultValue = "10000",
+            description = "The --sessions setting of the source node, if FILE is a data directory. A backup contains "
+                    + "this value. Default: ${DEFAULT-VALUE}.")
+    private int sessions;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        List<Address> addresses;
+        try {
+            addresses = cluster.stream().map(Address::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+        if (id < 1 || id > addresses.size()) {
+            throw new UsageException(
+                    "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
+        }
+        Path directory = data == null ? Path.of("ariadne-" + id) : data;
+        try {
+            Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
+            backup.restore(id, addresses, name, directory);
+            PrintWriter out = spec.commandLine().getOut();
+            out.println("node " + id + " is restored in " + directory + ": keys "
+                    + backup.state().map().size() + ", revision "
+                    + backup.firstRevision());
+            out.flush();
+            return CommandLine.ExitCode.OK;
+        } catch (IOException e) {
+            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
+            return CommandLine.ExitCode.SOFTWARE;
+        }
+    }
+}
