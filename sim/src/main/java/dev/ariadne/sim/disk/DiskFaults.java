@@ -20,6 +20,9 @@ public final class DiskFaults {
     private final List<FaultWindow> windows = new ArrayList<>();
     private final List<Aim> aims = new ArrayList<>();
 
+    /** The number of calls so far, by the ordinal of their kind. */
+    private final long[] calls = new long[DiskCall.values().length];
+
     /** An interval in which no fault window is open, so calls within it need no lookup. */
     private long quietFrom;
 
@@ -94,6 +97,12 @@ public final class DiskFaults {
     public void aim(@Nullable DiskCall call, long from, int count, int perMille, LongConsumer at) {
         checkArgument(count >= 1 && perMille >= 0, "no call is number %s, at %s thousandths", count, perMille);
         aims.add(new Aim(call, from, count, perMille, at));
+    }
+
+    /** Returns how many calls of a kind the disk has had, as {@link #aim} counts them. */
+    @SuppressWarnings("EnumOrdinal")
+    public long calls(DiskCall call) {
+        return calls[call.ordinal()];
     }
 
     /** Cancels all faults and triggers. The faults still affect a job that has already begun. */
@@ -200,7 +209,9 @@ public final class DiskFaults {
     }
 
     /** Notifies the triggers that wait for this call. */
+    @SuppressWarnings("EnumOrdinal")
     void hit(DiskCall call, long start, long end) {
+        calls[call.ordinal()]++;
         for (int i = 0; i < aims.size(); i++) {
             Aim aim = aims.get(i);
             if ((aim.call == null || aim.call == call) && start >= aim.from && --aim.left == 0) {

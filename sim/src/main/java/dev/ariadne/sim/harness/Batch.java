@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Effect;
@@ -120,6 +121,7 @@ public final class Batch {
     }
 
     /** Runs each branch at most once, with a trace that has checkpoints and signals. */
+    @Internal
     public static BatchReport runBranches(
             Simulation simulation, List<Branch> branches, Budget budget, int threads, Duration hang, Listener listener) {
         long[] seeds = branches.stream().mapToLong(branch -> branch.given().seed()).toArray();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Describes what a {@link DivergenceFinder} finds in full, with the simulator's own stack frames. */
+/** Formats the result of a {@link DivergenceFinder} in full detail, including the simulator's own stack frames. */
 @Internal
 public final class Parting {
     private static final int ATTEMPTS = 12;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.Innermost;
@@ -109,7 +110,7 @@ public final class Sim {
         });
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);
         plan = new Plan("sim", given.seed(), new TreeMap<>(), List.of(), List.of(), given.reseeds());
-        diskModel = branch.isFresh()
+        diskModel = branch.picksDiskModel()
                 ? DiskModel.defaultFor(world.draws("disk.model"))
                 : DiskModel.parse(given.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
     }
@@ -130,6 +131,7 @@ public final class Sim {
     }
 
     /** Runs a simulation that follows a plan up to some time, and generates its faults from then on. */
+    @Internal
     public static Sim play(Simulation simulation, Branch branch, Budget budget, Trace trace) {
         return play(simulation, new Sim(branch, budget, trace));
     }
@@ -373,6 +375,7 @@ public final class Sim {
 
     /** Schedules faults, none of which may lie in the past. */
     public void faults(List<TimedFault> faults) {
+        nemesis.diskCalls().open(world.now(), supervisor.exposed());
         if (!begun) {
             begun = true;
             schedule(given.faults().stream()

@@ -1,8 +1,13 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.harness.Batch;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.story.Warnings;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +31,15 @@ final class BatchResults implements Batch.Listener {
     /** An event of a machine costs about as much as this number of events of a {@code Host} program. */
     private static final int MACHINE_COST = 50;
 
-    /** The seeds that failed in one way, and the run of the first. */
-    record Group(RunResult first, List<Long> seeds) {}
+    /**
+     * The runs that failed in one way.
+     *
+     * @param seeds the ordinary seeds among them
+     * @param derived the seeds of the others, which a strategy has derived from earlier runs
+     */
+    record Group(RunResult first, List<Long> seeds, List<Long> derived) {}
 
-    private final Batch.Listener progress;
+    private Batch.Listener progress;
     private final long repeatedSeed;
     private final boolean keepsGoing;
 
@@ -39,6 +49,17 @@ final class BatchResults implements Batch.Listener {
     private final Coverage coverage = new Coverage();
     private @Nullable RunResult repeated;
 
+    /** The ordinary seeds that have run. */
+    private final List<Long> ordinary = new ArrayList<>();
+
+    private @Nullable Strategy strategy;
+
+    /** The runs of the current generation that have not ended. */
+    private final ArrayDeque<Branch> pending = new ArrayDeque<>();
+
+    private int skippedRuns;
+    private int endedBefore;
+    private int endedInAll;
     private int repeatsSinceNew;
     private int seedsSinceNew;
     private long eventsSinceNew;
@@ -50,22 +71,44 @@ final class BatchResults implements Batch.Listener {
         this.keepsGoing = keepsGoing;
     }
 
+    /** Announces that the next runs are a generation of a strategy, which then receives those that pass. */
+    void expect(Strategy source, List<Branch> generation) {
+        strategy = source;
+        pending.addAll(generation);
+        endedBefore = endedInAll;
+    }
+
+    /** Reports the progress of the current generation alone, because the number of all runs is not known. */
+    void restartProgress(Batch.Listener ofGeneration) {
+        progress = ofGeneration;
+        endedBefore = 0;
+    }
+
     @Override
     public void at(int ended, int failed) {
         if (keepsGoing || groups.isEmpty()) { // otherwise the batch is about to stop
-            progress.at(ended, failed);
+            progress.at(endedBefore + ended, failed);
         }
     }
 
     @Override
     public boolean ended(Sim sim) {
-        RunResult run = RunResult.of(sim, null);
-        repeated = run.seed() == repeatedSeed ? run : repeated;
+        Branch branch = pending.poll();
+        RunResult run = RunResult.of(sim, branch == null || branch.isFresh() ? null : sim.plan());
+        endedInAll++;
+        repeated = repeated == null && run.seed() == repeatedSeed ? run : repeated;
+        if (run.given() == null) {
+            ordinary.add(run.seed());
+        }
+        if (strategy != null && branch != null && sim.violation() == null) {
+            strategy.passed(branch, sim);
+        }
         TestAbortedException assumption = run.assumption();
         if (assumption != null) {
             skipped.put(run.seed(), assumption);
+            skippedRuns++;
         } else {
-            coverage.add(sim);
+            coverage.add(sim, branch == null || branch.generatesFaults());
             if (!sim.warnings().isEmpty()) {
                 warnings.put(run.seed(), sim.warnings());
             }
@@ -76,8 +119,18 @@ final class BatchResults implements Batch.Listener {
         return assumption == null;
     }
 
+    /** Adds the run that hung, which is the last one of the batch. */
+    void hung(SeedFailure hang) {
+        Branch branch = pending.poll();
+        Plan given = branch == null || branch.isFresh() ? null : branch.asPlan();
+        if (given == null) {
+            ordinary.add(hang.seed());
+        }
+        group(new RunResult(hang.seed(), given, new Trace(), null, hang));
+    }
+
     /** Adds a run to the group of its kind of failure, if it failed. */
-    void group(RunResult run) {
+    private void group(RunResult run) {
         FailureKind kind = run.kind();
         if (kind == null) {
             return;
@@ -88,9 +141,8 @@ final class BatchResults implements Batch.Listener {
             seedsSinceNew = 0;
             eventsSinceNew = 0;
         }
-        groups.computeIfAbsent(kind, any -> new Group(run, new ArrayList<>()))
-                .seeds()
-                .add(run.seed());
+        Group group = groups.computeIfAbsent(kind, any -> new Group(run, new ArrayList<>(), new ArrayList<>()));
+        (run.given() == null ? group.seeds() : group.derived()).add(run.seed());
     }
 
     @Override
@@ -103,6 +155,11 @@ final class BatchResults implements Batch.Listener {
         return List.copyOf(groups.values());
     }
 
+    /** Returns the seeds that have run with the faults that they generate, and were not skipped. */
+    List<Long> ordinarySeeds() {
+        return ordinary.stream().filter(seed -> !skipped.containsKey(seed)).toList();
+    }
+
     Coverage coverage() {
         return coverage;
     }
@@ -112,7 +169,7 @@ final class BatchResults implements Batch.Listener {
     }
 
     int skipped() {
-        return skipped.size();
+        return skippedRuns;
     }
 
     /** Returns the assumption that failed in the lowest skipped seed. */

@@ -17,8 +17,8 @@ final class Coverage {
     private final Set<String> fileSystems = new TreeSet<>();
     private boolean requiresFaults;
 
-    void add(Sim sim) {
-        Map<String, Long> generated = sim.faultCounts();
+    void add(Sim sim, boolean generatesFaults) {
+        Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();
         generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         if (generated.isEmpty()) { // the test may have listed its faults itself
             sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));

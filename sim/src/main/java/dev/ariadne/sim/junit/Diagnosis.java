@@ -3,8 +3,13 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.search.Inevitability;
+import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.Sentences;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
@@ -13,16 +18,24 @@ final class Diagnosis {
     private final SeedRunner runner;
     private final ReplayLine replay;
     private final Duration shrinkTime;
+    private final int inevitabilityRuns;
+    private final int threads;
 
     /** @param shrinkTime zero if failures are not shrunk */
-    Diagnosis(SeedRunner runner, ReplayLine replay, Duration shrinkTime) {
+    Diagnosis(SeedRunner runner, ReplayLine replay, Duration shrinkTime, Options options) {
         this.runner = runner;
         this.replay = replay;
         this.shrinkTime = shrinkTime;
+        inevitabilityRuns = options.inevitabilityRuns();
+        threads = options.threads();
     }
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
     SimFailure ofBatch(RunResult failed, List<String> fields) {
+        Plan derived = failed.given();
+        if (derived != null) {
+            return ofDerived(failed, derived, fields);
+        }
         String stem = Long.toString(failed.seed());
         ReplayLine command = replay.with("sim.seed", stem);
         if (failed.sim() == null) {
@@ -31,6 +44,20 @@ final class Diagnosis {
         FaultShrinker.Shrunk shrunk = shrink(failed);
         TracedRun traced = trace(shrunk.run(), stem);
         return report(failed, shrunk, traced, select(command, failed, shrunk.run()))
+                .fields(fields)
+                .save(runner.folder(), stem);
+    }
+
+    /** Diagnoses a run that a strategy has derived from another. No seed reproduces it, so the replay command names its plan file. */
+    private SimFailure ofDerived(RunResult failed, Plan plan, List<String> fields) {
+        String stem = failed.seed() + "-" + HexFormat.of().toHexDigits((short) PlanText.write(plan).hashCode());
+        ReplayLine command = replay.with("sim.plan", runner.folder().pathOf(stem + ".plan"));
+        if (failed.sim() == null) {
+            runner.folder().write(stem + ".plan", PlanText.write(plan));
+            return ofHang(failed, command).fields(fields).save(runner.folder(), stem);
+        }
+        FaultShrinker.Shrunk shrunk = shrink(failed);
+        return report(failed, shrunk, trace(shrunk.run(), stem), command)
                 .fields(fields)
                 .save(runner.folder(), stem);
     }
@@ -88,6 +115,11 @@ final class Diagnosis {
         }
         if (failsAgain) {
             report.cause(traced);
+            if (inevitabilityRuns > 0) {
+                InevitabilityPlot plot = inevitability(traced, faults);
+                traced.addToPage(plot);
+                report.section(plot.lines());
+            }
         }
         if (!traced.result().isSameRun(shrunk.run())) {
             String effect = failsAgain ? "failed again, but with other events" : "did not fail in the same way";
@@ -97,6 +129,16 @@ final class Diagnosis {
         return report.fields(List.of(FailureReport.field("Replay", command.text())))
                 .fields(traced.files())
                 .details(Objects.requireNonNull(shown.sim()));
+    }
+
+    private InevitabilityPlot inevitability(TracedRun traced, List<TimedFault> faults) {
+        RunResult run = traced.result();
+        long failedAt = Objects.requireNonNull(run.failure()).violation().at();
+        Inevitability result = Inevitability.of(plan(run), failedAt, inevitabilityRuns, branches -> (int)
+                runner.runBranches(branches, threads, (ended, failed) -> {}).failures().stream()
+                        .filter(failure -> FailureKind.of(failure).equals(run.kind()))
+                        .count());
+        return new InevitabilityPlot(result, faults, fault -> FaultDescription.of(fault, traced.chronicle()));
     }
 
     private String heading(int shown, int all, FaultShrinker.Shrunk shrunk) {

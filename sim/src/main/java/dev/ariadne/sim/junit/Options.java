@@ -1,9 +1,13 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.search.Corpus;
+import dev.ariadne.sim.search.Inevitability;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
@@ -12,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 record Options(ExtensionContext context) {
     private static final Duration SHRINK_DEFAULT = Duration.ofSeconds(60);
+    private static final int INEVITABILITY_RUNS = 160;
 
     static String variable(String name) {
         return name.replaceAll("(?=[A-Z])|\\.", "_").toUpperCase(Locale.ROOT);
@@ -33,6 +38,32 @@ record Options(ExtensionContext context) {
     /** Returns whether a batch runs all its seeds even after a failure. */
     boolean keepsGoing() {
         return isTrue("sim.keepGoing", get("sim.keepGoing").orElse("false"), "true or false");
+    }
+
+    /** Returns whether the search is guided, given what the test declares. */
+    boolean isGuided(boolean isDeclared) {
+        boolean byDefault = isDeclared || get("sim.corpus").isPresent();
+        return isTrue("sim.guided", get("sim.guided").orElse(String.valueOf(byDefault)), "true or false");
+    }
+
+    /** Returns the corpus of a test, or null if none is kept. */
+    @Nullable
+    Corpus corpus(String test) {
+        String folder = get("sim.corpus").orElse(null);
+        if (folder != null && List.of("", "true", "false").contains(folder)) {
+            throw new BadSettingException("-Dsim.corpus must name a folder, as in -Dsim.corpus=corpus");
+        }
+        return folder == null ? null : new Corpus(ReplayLine.top().resolve(folder).resolve(test));
+    }
+
+    /** Returns the number of runs that may be spent on finding out when a failure became inevitable, which is zero by default. */
+    int inevitabilityRuns() {
+        String value = get("sim.inevitable").orElse("false");
+        if (value.matches("\\d{1,6}") && Integer.parseInt(value) >= Inevitability.RUNS_MIN) {
+            return Integer.parseInt(value);
+        }
+        String expected = "true, false or a number of runs from " + Inevitability.RUNS_MIN + " to 999999";
+        return isTrue("sim.inevitable", value, expected) ? INEVITABILITY_RUNS : 0;
     }
 
     int threads() {

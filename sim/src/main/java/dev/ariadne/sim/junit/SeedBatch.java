@@ -3,8 +3,10 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.search.Corpus;
+import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,10 @@ final class SeedBatch {
     private final int threads;
     private final boolean keepsGoing;
     private final List<Long> seeds;
+    private final List<Long> regressionSeeds;
     private final int regressions;
+    private final boolean isGuided;
+    private final @Nullable Corpus corpus;
     private final boolean mustReachAll;
 
     /** Names the shard at the beginning of the entry's name; empty if the seeds are not sharded. */
@@ -41,22 +47,34 @@ final class SeedBatch {
      * A finished batch.
      *
      * @param warmUp the extra run of the first seed, if there was one
-     * @param seedsRun the number of seeds whose results count
+     * @param seedsRun the number of seeds whose results count, or the number of runs if the batch has a strategy
+     * @param strategy describes what the batch's {@link Strategy} did; null if it has none
      */
     private record Outcome(
             BatchReport report,
             BatchResults results,
             @Nullable RunResult warmUp,
-            long seedsRun) {}
+            long seedsRun,
+            @Nullable String strategy) {
+        String count(long runs) {
+            return Sentences.count(runs, strategy == null ? "seed" : "run");
+        }
+    }
 
     SeedBatch(SeedRunner runner, ReplayLine replay, Options options, List<Long> regressionSeeds) {
         this.runner = runner;
         this.replay = replay;
-        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(true));
+        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(true), options);
         test = runner.folder().test();
         threads = options.threads();
         keepsGoing = options.keepsGoing();
         SimTest settings = runner.settings();
+        if (settings.guided() && settings.crashAtEveryDiskCall()) {
+            throw new BadSettingException(test + ": guided and crashAtEveryDiskCall exclude each other; remove one");
+        }
+        this.regressionSeeds = List.copyOf(regressionSeeds);
+        isGuided = options.isGuided(settings.guided());
+        corpus = options.corpus(test);
         Optional<String> requested = options.get("sim.seeds");
         Shard shard = options.shard();
         mustReachAll = settings.reachAll() && requested.isEmpty() && shard.equals(Shard.ALL);
@@ -101,6 +119,11 @@ final class SeedBatch {
     }
 
     private Outcome run() {
+        if (runner.settings().crashAtEveryDiskCall()) {
+            return run(new EveryDiskCall(seeds));
+        } else if (isGuided) {
+            return run(new Guidance(seeds, regressions, corpus));
+        }
         RunResult warmUp = runner.warmUp(seeds.get(0), null);
         // If the warm-up passed, its seed runs last. Comparing those two runs then checks determinism without a third.
         boolean isDeferred = warmUp != null && warmUp.failure() == null;
@@ -108,17 +131,46 @@ final class SeedBatch {
         Collections.rotate(order, isDeferred ? -1 : 0);
         BatchResults results = new BatchResults(new SeedProgress(test, seeds.size()), seeds.get(0), keepsGoing);
         BatchReport report = runner.runEach(order, threads, results);
-        report.failures().stream()
+        hang(report).ifPresent(results::hung);
+        long seedsRun = Math.min(seeds.size(), report.seeds() + (isDeferred ? 1 : 0));
+        return new Outcome(report, results, warmUp, seedsRun, null);
+    }
+
+    private Outcome run(Strategy strategy) {
+        RunResult warmUp = runner.warmUp(seeds.get(0), null);
+        List<BatchReport> reports = new ArrayList<>();
+        SeedProgress progress = new SeedProgress(test, seeds.size());
+        BatchResults results = new BatchResults(progress, seeds.get(0), keepsGoing);
+        Optional<SeedFailure> hang = Optional.empty();
+        List<Branch> generation;
+        while (hang.isEmpty() && !results.hasEnough() && !(generation = strategy.nextGeneration()).isEmpty()) {
+            results.expect(strategy, generation);
+            if (strategy instanceof EveryDiskCall) {
+                results.restartProgress(new SeedProgress(test, generation.size()));
+            }
+            BatchReport report = runner.runBranches(generation, threads, results);
+            reports.add(report);
+            hang = hang(report);
+            if (runner.needsIsolation()) {
+                break; // the caller discards these runs
+            }
+        }
+        hang.ifPresent(results::hung);
+        BatchReport all = BatchReport.of(reports);
+        return new Outcome(all, results, warmUp, all.seeds(), runner.needsIsolation() ? "" : strategy.finish());
+    }
+
+    private static Optional<SeedFailure> hang(BatchReport report) {
+        return report.failures().stream()
                 .filter(failure -> failure.hash().isEmpty())
-                .forEach(hang -> results.group(new RunResult(hang.seed(), null, new Trace(), null, hang)));
-        return new Outcome(report, results, warmUp, Math.min(seeds.size(), report.seeds() + (isDeferred ? 1 : 0)));
+                .findFirst();
     }
 
     private void check() {
         Assumptions.assumeFalse(seeds.isEmpty(), shardPrefix + "there are more shards than seeds");
         Outcome done = outcome();
         BatchResults results = done.results();
-        if (results.skipped() == seeds.size()) {
+        if (results.skipped() == done.seedsRun()) {
             throw results.firstAssumption();
         }
         List<String> summary = summary(done);
@@ -129,7 +181,7 @@ final class SeedBatch {
         RunResult first = results.repeated();
         RunResult warmUp = done.warmUp();
         if (warmUp == null || !warmUp.isSameRun(first)) {
-            Nondeterminism.check(runner, first, runner.run(first.seed(), null), replay);
+            Nondeterminism.check(runner, first, runner.run(first.seed(), first.given()), replay);
         }
         String gap = gap(done);
         if (gap != null) {
@@ -142,7 +194,7 @@ final class SeedBatch {
 
     /** Returns why a batch without failures does not pass, or null if it passes. */
     private @Nullable String gap(Outcome done) {
-        String inSeeds = " in " + Sentences.count(done.seedsRun(), "seed");
+        String inSeeds = " in " + done.count(done.seedsRun());
         if (done.results().coverage().lacksFaults()) {
             return "None of the requested faults happened" + inSeeds
                     + ". Keep the clients busy for longer, run more seeds, or request other faults.";
@@ -161,21 +213,40 @@ final class SeedBatch {
     private SimFailure diagnose(BatchResults.Group group) {
         Outcome done = outcome();
         int others = done.results().groups().size() - 1;
-        String text = failed(group.seeds(), done)
+        String text = failed(group.seeds(), group.derived().size(), done)
                 + (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately");
-        if (done.seedsRun() < seeds.size()) {
+        if (done.seedsRun() < seeds.size() && !runner.settings().crashAtEveryDiskCall()) {
             text += "; " + (seeds.size() - done.seedsRun()) + " not run";
         }
+        text += rate(group, done).map(rate -> "; " + rate.advice()).orElse("");
         return diagnosis.ofBatch(group.first(), List.of(FailureReport.field("Seeds", text)));
+    }
+
+    /** Returns how often ordinary seeds fail in the group's way, if any did. Regression seeds are not a random sample, and do not count. */
+    private Optional<FailureRate> rate(BatchResults.Group group, Outcome done) {
+        Predicate<Long> isRandom = seed -> !regressionSeeds.contains(seed);
+        long failed = group.seeds().stream().filter(isRandom).count();
+        List<Long> run = new ArrayList<>(done.results().ordinarySeeds());
+        if (done.strategy() == null && done.seedsRun() > done.report().seeds()) {
+            run.add(seeds.get(0)); // it passed as the warm-up
+        }
+        return failed == 0
+                ? Optional.empty()
+                : Optional.of(new FailureRate(failed, run.stream().filter(isRandom).count()));
     }
 
     private List<String> summary(Outcome done) {
         BatchReport report = done.report();
         BatchResults results = done.results();
-        List<Long> failed = report.failures().stream().map(SeedFailure::seed).toList();
+        List<Long> failed = done.strategy() == null
+                ? report.failures().stream().map(SeedFailure::seed).toList()
+                : results.groups().stream().flatMap(group -> group.seeds().stream()).toList();
         List<String> details = new ArrayList<>(results.coverage().lines());
+        if (done.strategy() != null) {
+            details.add(done.strategy());
+        }
         if (results.skipped() > 0) {
-            details.add("Skipped: " + Sentences.count(results.skipped(), "seed") + " ("
+            details.add("Skipped: " + done.count(results.skipped()) + " ("
                     + results.firstAssumption().getMessage() + ")");
         }
         if (!report.never().isEmpty()) {
@@ -187,9 +258,9 @@ final class SeedBatch {
                 Locale.ROOT,
                 "%s: %s (%s, %s, %shash %s)",
                 test,
-                failed.isEmpty()
-                        ? Sentences.count(done.seedsRun() - results.skipped(), "seed") + " passed"
-                        : failed(failed, done),
+                report.failures().isEmpty()
+                        ? done.count(done.seedsRun() - results.skipped()) + " passed"
+                        : failed(failed, report.failures().size() - failed.size(), done),
                 Sentences.count(report.events(), "event"),
                 Sentences.count(report.nanos() / 1_000_000_000, "simulated second"),
                 results.coverage().fileSystems(),
@@ -198,7 +269,12 @@ final class SeedBatch {
         return lines;
     }
 
-    private static String failed(List<Long> failed, Outcome done) {
+    /** @param derived the number of failed runs that were not ordinary seeds */
+    private static String failed(List<Long> failed, int derived, Outcome done) {
+        if (done.strategy() != null) {
+            return (failed.size() + derived) + " of " + done.count(done.seedsRun()) + " failed, "
+                    + (failed.isEmpty() ? "none" : failed.size()) + " of them with an ordinary seed";
+        }
         String names = failed.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         return failed.size() + " of " + done.seedsRun() + " failed: " + names
                 + (failed.size() > SEEDS_NAMED ? ", ..." : "");

@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,11 @@ final class SeedRunner {
         return result;
     }
 
+    /** Returns whether {@link #isolating} will discard the runs so far. */
+    boolean needsIsolation() {
+        return simulation.needsIsolation();
+    }
+
     /**
      * Performs an extra run if the test uses machines and has not run yet, and returns it. The JDK initializes some classes once for the whole
      * JVM, so the first run can differ from all later ones.
@@ -85,6 +91,10 @@ final class SeedRunner {
                 listener -> plan == null
                         ? Batch.runOnce(simulation, seed, budget, trace, limit, listener)
                         : Batch.runOnce(simulation, plan, budget, trace, limit, listener));
+    }
+
+    BatchReport runBranches(List<Branch> branches, int threads, Batch.Listener listener) {
+        return Batch.runBranches(simulation, branches, budget, threads, hang, listener);
     }
 
     BatchReport runEach(List<Long> seeds, int threads, Batch.Listener listener) {

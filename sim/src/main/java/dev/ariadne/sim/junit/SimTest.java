@@ -40,6 +40,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.shrink=600} shrinks each kind of failure for this number of seconds instead of 60; {@code 0} or {@code false} turns
  *       shrinking off. A replay is shrunk only if this property is set.
  *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
+ *   <li>{@code -Dsim.guided} or {@code -Dsim.guided=false} replaces {@link #guided}.
+ *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and keeps the plans that reached something in this folder for later batches.
+ *   <li>{@code -Dsim.inevitable} adds to a failure when it became inevitable. This costs up to 160 runs, or the given number.
  *   <li>{@code -Dsim.threads=2} limits the number of concurrent runs.
  * </ul>
  *
@@ -77,6 +80,19 @@ public @interface SimTest {
 
     /** Whether {@link dev.ariadne.sim.harness.Sim#interleaveFields} applies, including to the test's own code. */
     boolean interleaveFields() default false;
+
+    /**
+     * Whether up to half of the runs continue an earlier run from the moment at which it reached something rare: a {@code sometimes} check,
+     * a log statement or a code site. This finds bugs that need several unlikely steps. {@link #seeds} is then the number of runs.
+     */
+    boolean guided() default false;
+
+    /**
+     * Whether to replace the generated faults with an exhaustive crash test. Each seed runs without faults, and then again with one kill or
+     * power loss before, inside or at the end of each disk call that a server made while faults were allowed. That is up to six runs for each
+     * call, so keep the workload short and {@link #seeds} small.
+     */
+    boolean crashAtEveryDiskCall() default false;
 
     /** The number of events after which a run fails as one that never ends. */
     long eventsMax() default 10_000_000;

@@ -70,9 +70,13 @@ final class SimTestRun implements Simulation {
      * a jar. Returns whether the runs so far must be discarded for this reason.
      */
     boolean isolateIfNeeded() {
-        boolean isNeeded = hasAddedMachine && !isIsolated;
+        boolean isNeeded = needsIsolation();
         isIsolated |= isNeeded;
         return isNeeded;
+    }
+
+    boolean needsIsolation() {
+        return hasAddedMachine && !isIsolated;
     }
 
     /** Throws the error in the test's declaration, if a run has found one. */

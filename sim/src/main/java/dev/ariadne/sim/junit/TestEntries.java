@@ -38,7 +38,7 @@ final class TestEntries {
         runner = new SeedRunner(context);
         replay = ReplayLine.of(context);
         folder = runner.folder();
-        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(false));
+        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(false), options);
     }
 
     static Stream<TestEntry> of(ExtensionContext context) {

@@ -7,6 +7,7 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Causes;
+import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.world.Chronicle;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -56,12 +58,19 @@ record TracedRun(
         if (sim != null) {
             folder.write(stem + ".plan", PlanText.write(sim.plan()));
             sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
-            folder.write(stem + ".html", traced.page(sim));
+            folder.write(stem + ".html", traced.page(sim).html());
         }
         return traced;
     }
 
-    private String page(Sim sim) {
+    /** Writes the page again, with the plot. */
+    void addToPage(InevitabilityPlot plot) {
+        Page page = page(Objects.requireNonNull(result.sim()));
+        page.withInevitability(plot);
+        folder.write(stem + ".html", page.html());
+    }
+
+    private Page page(Sim sim) {
         SeedFailure failure = result.failure();
         Page page = new Page(
                 failure == null ? "The run passed" : FailureKind.headline(failure),
@@ -70,7 +79,7 @@ record TracedRun(
                 chronicle);
         page.withCauses(causes);
         page.withWarnings(sim.warnings());
-        return page.html();
+        return page;
     }
 
     /** Describes the values that the run picked, and its file system. */

@@ -145,7 +145,7 @@ final class FaultGenerator {
                 .toList();
     }
 
-    private List<Integer> crashable() {
+    List<Integer> crashable() {
         return scope.victims().stream().filter(scope.servers()::contains).toList();
     }
 

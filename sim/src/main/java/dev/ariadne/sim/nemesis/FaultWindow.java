@@ -76,6 +76,7 @@ public final class FaultWindow {
         this.onBegin = onBegin;
         scope = scope(supervisor, faults, clients);
         generator = new FaultGenerator(faults, scope);
+        nemesis.diskCalls().open(world.now(), generator.crashable());
         draws = world.draws("faults.window", world.now());
         endNanos = world.now() + faults.windowNanos();
         faults.names().forEach(nemesis.counts()::request);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.nemesis;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
@@ -29,6 +30,7 @@ public final class Nemesis {
     private final DiskNemesis ofDisks;
     private final ProcessNemesis ofProcesses;
     private final CustomNemesis custom;
+    private final DiskCallLog diskCalls;
     private final FaultCounts counts = new FaultCounts();
 
     /** The requested kind of each fault that {@link #generate} has returned. */
@@ -47,6 +49,7 @@ public final class Nemesis {
         ofNetwork = new NetworkNemesis(agenda, network, this::nodes, () -> this.usual);
         ofDisks = new DiskNemesis(world, supervisor);
         ofProcesses = new ProcessNemesis(agenda, world, supervisor);
+        diskCalls = new DiskCallLog(supervisor);
         custom = new CustomNemesis(agenda);
         network.quality(usual);
     }
@@ -157,6 +160,7 @@ public final class Nemesis {
 
     private void end(List<Integer> core, List<Integer> outside) {
         agenda.drop();
+        diskCalls.close();
         custom.endAll();
         cases.forEach(FaultCase::close);
         network.restore(end -> !outside.contains(end), usual);
@@ -184,6 +188,12 @@ public final class Nemesis {
     /** Returns how many generated faults had an effect, for each {@link FaultKind} and custom fault that the test has requested. */
     public SortedMap<String, Long> countsByKind() {
         return counts.byKind();
+    }
+
+    /** Returns the disk calls that were made while faults were allowed. */
+    @Internal
+    public DiskCallLog diskCalls() {
+        return diskCalls;
     }
 
     FaultCounts counts() {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.primitives.Longs;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -19,14 +20,34 @@ import java.util.TreeMap;
  * @param generatesFrom nanoseconds of simulated time; {@link Long#MAX_VALUE} if the run only replays the plan
  */
 public record Branch(Plan given, long generatesFrom) {
+    private static final String KNOB = "generate-faults-from";
+
+    /** Later than any fault, but not a replay. */
+    private static final long NO_FAULTS = Long.MAX_VALUE - 1;
+
     /** Returns the ordinary run of a seed. */
     public static Branch ofSeed(long seed) {
         return new Branch(new Plan("sim", seed, new TreeMap<>(), List.of(), List.of()), 0);
     }
 
-    /** Returns the run that replays a plan. */
+    /** Returns the run of a seed without its faults. */
+    public static Branch withoutFaults(long seed) {
+        return new Branch(ofSeed(seed).given(), NO_FAULTS);
+    }
+
+    /** Returns the run that replays a plan. It generates no faults, unless the plan has the knob that {@link #asPlan} adds. */
     public static Branch replaying(Plan plan) {
-        return new Branch(plan, Long.MAX_VALUE);
+        String from = plan.knobs().getOrDefault(KNOB, Long.toString(Long.MAX_VALUE));
+        Long time = Longs.tryParse(from);
+        checkArgument(time != null && time >= 0, "knob %s must be a time in nanoseconds, but is '%s'", KNOB, from);
+        return new Branch(plan, time);
+    }
+
+    /** Returns a plan for this run, for when the run cannot supply its own because it hangs. */
+    public Plan asPlan() {
+        TreeMap<String, String> knobs = new TreeMap<>(given.knobs());
+        knobs.put(KNOB, Long.toString(generatesFrom));
+        return isReplay() ? given : given.withKnobs(knobs);
     }
 
     /** Returns a run that is the same as that of a plan before the reseed, and has other random choices and other faults afterwards. */
@@ -45,6 +66,15 @@ public record Branch(Plan given, long generatesFrom) {
     /** Returns whether the run generates everything from its seed. */
     public boolean isFresh() {
         return generatesFrom == 0;
+    }
+
+    /** Returns whether the seed chooses the file system. A saved plan that names none has the strict model. */
+    public boolean picksDiskModel() {
+        return isFresh() || generatesFrom == NO_FAULTS;
+    }
+
+    public boolean generatesFaults() {
+        return generatesFrom < NO_FAULTS;
     }
 
     /** Returns whether the run generates nothing. */

@@ -26,6 +26,7 @@ public final class Page {
     private final List<Chronicle> runs = new ArrayList<>();
     private final List<String> titles = new ArrayList<>();
     private String history = "";
+    private String inevitability = "";
     private List<String> warnings = List.of();
     private @Nullable List<Cause> knownCauses;
 
@@ -64,6 +65,11 @@ public final class Page {
         knownCauses = List.copyOf(found);
     }
 
+    /** Shows when the failure became inevitable. */
+    public void withInevitability(InevitabilityPlot plot) {
+        inevitability = plot.html();
+    }
+
     /** Returns the contents of the file. */
     public String html() {
         Chronicle run = runs.get(0);
@@ -81,7 +87,7 @@ public final class Page {
         out.append(causes(causes));
         run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
         warnings.forEach(warning -> out.append(paragraph("warning", warning)));
-        out.append("</header>\n").append(body());
+        out.append(inevitability).append("</header>\n").append(body());
         out.append("<script type=\"application/json\" id=\"data\">").append(PageJson.of(data(causes)));
         out.append("</script>\n");
         if (!history.isEmpty()) {
@@ -162,7 +168,7 @@ public final class Page {
         return one.size() == other.size() ? 0 : Math.min(one.size(), other.size()) + 1;
     }
 
-    private static String escape(String text) {
+    static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 

@@ -106,17 +106,20 @@ public final class Trace {
     }
 
     /** Makes the run record what it reaches, and returns this trace. The hash does not change. */
+    @Internal
     public Trace withSignals() {
         signals = new Signals();
         return this;
     }
 
     /** Returns what the run has reached, or null if it does not record that. */
+    @Internal
     public @Nullable Signals signals() {
         return signals;
     }
 
     /** Records that the run has reached something, if the trace {@linkplain #withSignals keeps signals}. */
+    @Internal
     public void signal(long time, String name) {
         if (signals != null) {
             signals.reach(time, name);

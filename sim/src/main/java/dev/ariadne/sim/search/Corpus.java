@@ -1,0 +1,73 @@
+package dev.ariadne.sim.search;
+
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanFormatException;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.world.Mixer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The plans that a {@link GuidedSearch} keeps between batches, as a folder of ordinary plan files. A file is named after its contents, so
+ * copying the folders of several shards into one merges them.
+ */
+public record Corpus(Path folder) {
+    /** Returns all plans in the order of their names, and none if the folder does not exist. */
+    public List<Plan> read() throws IOException {
+        if (Files.notExists(folder)) {
+            return List.of();
+        } else if (!Files.isDirectory(folder)) {
+            throw new IOException(folder + " is not a folder");
+        }
+        List<Plan> plans = new ArrayList<>();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".plan")).sorted().toList()) {
+                try {
+                    plans.add(PlanText.read(file));
+                } catch (NoSuchFileException e) {
+                    // Another shard has just replaced the plan.
+                } catch (PlanFormatException e) {
+                    throw new IOException(file + ": " + e.getMessage() + ". Fix or delete the file.", e);
+                }
+            }
+        }
+        return plans;
+    }
+
+    /**
+     * Saves plans, and deletes those that they replace. A file that this class did not name is never deleted.
+     *
+     * @param replaced the plans that have run again and passed; those that are not kept reach nothing that the others do not
+     */
+    public void update(Collection<Plan> kept, Collection<Plan> replaced) throws IOException {
+        Files.createDirectories(folder);
+        Set<Path> files = kept.stream().map(this::fileOf).collect(Collectors.toSet());
+        for (Plan plan : kept) {
+            if (Files.notExists(fileOf(plan))) {
+                // Shards can share the folder, so no reader may see half a file.
+                Path unfinished = folder.resolve(fileOf(plan).getFileName() + "." + ProcessHandle.current().pid());
+                Files.writeString(unfinished, PlanText.write(plan));
+                Files.move(unfinished, fileOf(plan), StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        for (Plan plan : replaced) {
+            if (!files.contains(fileOf(plan))) {
+                Files.deleteIfExists(fileOf(plan));
+            }
+        }
+    }
+
+    private Path fileOf(Plan plan) {
+        return folder.resolve(HexFormat.of().toHexDigits(Mixer.hash(PlanText.write(plan))) + ".plan");
+    }
+}

@@ -1,0 +1,159 @@
+package dev.ariadne.sim.search;
+
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Signals;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the runs of a batch from what earlier runs have reached. It keeps the plans that reached each {@linkplain Signals signal}, and
+ * continues them with other random choices from the signal that has had the fewest visits. A bug that needs several rare steps then costs
+ * about the sum of their costs, instead of the product.
+ *
+ * <p>The runs of one generation depend only on the results of earlier generations, which the caller must report in order. The search is
+ * therefore the same for any number of threads.
+ */
+public final class GuidedSearch {
+    private static final int GENERATION_MIN = 8;
+    private static final int GENERATION_MAX = 256;
+
+    /** A generation adds at most one run for this number of earlier runs, so that discoveries are used soon. */
+    private static final int GROWTH = 8;
+
+    /** Several plans are kept for a signal, because the settings or the earlier faults of one may rule the bug out. */
+    private static final int STARTS_MAX = 4;
+
+    /** A plan, and the time at which its run reached a signal. */
+    private record Start(Plan plan, long time) {}
+
+    private static final class Target {
+        /** The latest starts. */
+        final List<Start> starts = new ArrayList<>();
+
+        /** The start with the earliest time, which is saved for later batches. */
+        Start earliest;
+
+        /** The runs that have reached the signal by themselves, or have continued from it. */
+        long visits;
+
+        Target(Start first) {
+            earliest = first;
+        }
+    }
+
+    private final List<Long> seeds;
+    private final int required;
+    private final ArrayDeque<Plan> saved;
+    private final Draws draws;
+    private final SortedMap<String, Target> targets = new TreeMap<>();
+
+    private int planned;
+    private int fresh;
+    private int replayed;
+
+    /**
+     * @param seeds the search performs this number of runs, and takes these seeds in order for the runs that continue no plan
+     * @param required the number of seeds that must run first
+     * @param saved the corpus of earlier batches. Its plans run again, because the code may have changed, but use at most half of the runs.
+     */
+    public GuidedSearch(List<Long> seeds, int required, List<Plan> saved) {
+        this.seeds = List.copyOf(seeds);
+        this.required = Math.max(1, required);
+        draws = Draws.of(seeds.isEmpty() ? 0 : seeds.get(0), "search");
+        List<Plan> shuffled = new ArrayList<>(saved);
+        for (int i = shuffled.size() - 1; i > 0; i--) {
+            Collections.swap(shuffled, i, draws.nextInt(i + 1));
+        }
+        this.saved = new ArrayDeque<>(shuffled.subList(0, Math.min(shuffled.size(), seeds.size() / 2)));
+    }
+
+    /** Returns the next runs, or none if the batch is complete. */
+    public List<Branch> nextGeneration() {
+        int size = Math.min(GENERATION_MAX, Math.max(GENERATION_MIN, planned / GROWTH));
+        List<Branch> generation = new ArrayList<>();
+        while (generation.size() < size && planned < seeds.size()) {
+            generation.add(next());
+            planned++;
+        }
+        return generation;
+    }
+
+    private Branch next() {
+        if (fresh >= required && !saved.isEmpty()) {
+            replayed++;
+            return Branch.replaying(saved.remove());
+        }
+        // At least half of the other runs are ordinary seeds, which limits the loss if the signals are unrelated to the bug.
+        Target target = fresh < required || continuations() >= fresh ? null : leastVisited();
+        if (target == null) {
+            return Branch.ofSeed(seeds.get(fresh++));
+        }
+        target.visits++;
+        Start start = target.starts.get(draws.nextInt(target.starts.size()));
+        return Branch.of(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000)));
+    }
+
+    /** Returns null if every signal is so common that an ordinary seed is about as likely to reach it. */
+    private @Nullable Target leastVisited() {
+        long least = targets.values().stream()
+                .mapToLong(target -> target.visits)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        if (least >= (fresh + replayed) / 2) {
+            return null;
+        }
+        List<Target> rarest = targets.values().stream()
+                .filter(target -> target.visits == least)
+                .toList();
+        return rarest.get(draws.nextInt(rarest.size()));
+    }
+
+    /**
+     * Receives a run that has passed.
+     *
+     * @param played the plan that replays the run
+     */
+    public void learn(Branch branch, Plan played, Signals signals) {
+        signals.firstTimes().forEach((name, time) -> {
+            if (branch.isReplay() || time >= branch.generatesFrom()) {
+                Start start = new Start(played, time);
+                Target target = targets.computeIfAbsent(name, any -> new Target(start));
+                target.visits++;
+                target.starts.add(start);
+                if (target.starts.size() > STARTS_MAX) {
+                    target.starts.remove(0);
+                }
+                if (time < target.earliest.time()) {
+                    target.earliest = start;
+                }
+            }
+        });
+    }
+
+    /** Returns plans that together reach every signal, for later batches. */
+    public List<Plan> corpus() {
+        return targets.values().stream()
+                .sorted(Comparator.comparingLong(target -> target.visits))
+                .map(target -> target.earliest.plan())
+                .distinct()
+                .toList();
+    }
+
+    private int continuations() {
+        return planned - fresh - replayed;
+    }
+
+    /** Describes the runs that have been planned, and what they reached. */
+    public String summary() {
+        return fresh + " seeds, " + continuations() + " continuations" + (replayed == 0 ? "" : ", " + replayed + " saved plans")
+                + "; " + targets.size() + " signals reached";
+    }
+}

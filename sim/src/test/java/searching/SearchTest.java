@@ -1,0 +1,167 @@
+package searching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static searching.Launches.find;
+
+import dev.ariadne.sim.search.FailureRate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks guidance, the exhaustive crash test and the analyses of failures through JUnit. */
+class SearchTest {
+    private static final String HASH = "Trace: .* hash (\\w{16})";
+    private static final String PLAN = "-Dsim.plan=(\\S+\\.plan)";
+    private static final String CORRECT = "any_number_of_interrupted_compactions";
+
+    private final Launches hosts = new Launches(HostSamples.class);
+    private final Launches machines = new Launches(MachineSamples.class);
+
+    private static String only(List<String> failures) {
+        assertThat(failures).hasSize(1);
+        return failures.get(0);
+    }
+
+    private static void assertReplays(Launches launches, String method, String report) {
+        assertThat(report).doesNotContain("not deterministic");
+        String replay = only(launches.failures(method, "plan=" + find(PLAN, report)));
+        assertThat(find(HASH, replay)).isEqualTo(find(HASH, report));
+    }
+
+    @Test
+    void guidance_finds_a_bug_of_four_steps_that_as_many_seeds_miss() {
+        String method = "four_interrupted_compactions";
+        assertThat(hosts.failures(method)).isEmpty();
+        String report = only(hosts.failures(method, "guided=true"));
+        assertThat(report)
+                .contains("4 interrupted compactions", "none of them with an ordinary seed")
+                .doesNotContain("confirm a fix");
+        assertReplays(hosts, method, report);
+    }
+
+    @Test
+    void log_statements_guide_a_program_on_a_machine() {
+        String report = only(machines.failures("logs_its_progress"));
+        assertThat(report).contains("corrupt", "none of them with an ordinary seed");
+        assertReplays(machines, "logs_its_progress", report);
+    }
+
+    @Test
+    void guided_batch_does_not_depend_on_the_number_of_threads() throws IOException {
+        assertThat(hosts.failures(CORRECT, "guided=true", "threads=1")).isEmpty();
+        String summary = hosts.summary(CORRECT);
+        assertThat(summary).contains("200 runs passed").containsPattern("[1-9]\\d+ continuations");
+        assertThat(hosts.failures(CORRECT, "guided=true", "threads=5")).isEmpty();
+        assertThat(hosts.summary(CORRECT)).isEqualTo(summary);
+    }
+
+    @Test
+    void corpus_carries_the_progress_of_shards_into_a_later_batch(@TempDir Path corpus) throws IOException {
+        int reached = 0;
+        for (String shard : List.of("1/2", "2/2")) {
+            assertThat(hosts.failures(CORRECT, "corpus=" + corpus, "seeds=1000", "shard=" + shard))
+                    .isEmpty();
+            reached = Math.max(reached, signals());
+        }
+        assertThat(hosts.failures(CORRECT, "guided=true", "seeds=20")).isEmpty();
+        assertThat(signals()).isLessThan(reached);
+        assertThat(hosts.failures(CORRECT, "corpus=" + corpus, "seeds=20")).isEmpty();
+        assertThat(signals()).isGreaterThanOrEqualTo(reached);
+        try (Stream<Path> files = Files.list(corpus.resolve("HostSamples." + CORRECT))) {
+            assertThat(files).hasSizeBetween(1, signals());
+        }
+    }
+
+    private int signals() throws IOException {
+        return Integer.parseInt(find("(\\d+) signals? reached", hosts.summary(CORRECT)));
+    }
+
+    @Test
+    void bad_options_are_reported_in_one_line(@TempDir Path corpus) throws IOException {
+        Path folder = Files.createDirectory(corpus.resolve("HostSamples." + CORRECT));
+        Files.writeString(folder.resolve("a.plan"), "ariadne-plan 1\nseed");
+        assertThat(only(hosts.failures(CORRECT, "corpus=" + corpus)))
+                .matches("-Dsim.corpus: .*a.plan: plan line 2: .* Fix or delete the file.");
+        assertThat(only(hosts.failures(CORRECT, "corpus=true"))).startsWith("-Dsim.corpus must name a folder");
+        assertThat(only(hosts.failures(CORRECT, "guided=yes"))).startsWith("-Dsim.guided must be true or false");
+        assertThat(only(hosts.failures(CORRECT, "inevitable=3"))).contains("a number of runs from 12");
+    }
+
+    @Test
+    void crash_at_every_disk_call_finds_a_window_between_two_calls() throws IOException {
+        String report = only(machines.failures("deletes_before_renaming"));
+        assertThat(report).contains("state", "Minimal faults (1 of 1)");
+        assertReplays(machines, "deletes_before_renaming", report);
+        assertThat(machines.failures("renames_atomically")).isEmpty();
+        String summary = machines.summary("renames_atomically");
+        long crashes = Long.parseLong(find("(\\d+) crash-in-call", summary));
+        assertThat(summary).contains(crashes + 1 + " runs passed");
+        assertThat(crashes).isGreaterThanOrEqualTo(4 * Long.parseLong(find("every disk call: (\\d+) calls", summary)));
+    }
+
+    @Test
+    void crash_at_every_disk_call_does_not_pass_without_a_crash() {
+        assertThat(only(machines.failures("allows_no_faults"))).contains("no server used its disk while faults were allowed");
+    }
+
+    @Test
+    void analysis_finds_the_random_choice_that_decided_a_failure() throws IOException {
+        String report = only(hosts.failures("decided_at_three_seconds", "inevitable=320"));
+        assertThat(Double.parseDouble(find("inevitable between (\\S+) s", report))).isBetween(2.99, 3.0);
+        assertThat(Double.parseDouble(find("inevitable between .* and (\\S+) s", report)))
+                .isBetween(3.0, 3.01);
+        Path top = Path.of(System.getProperty("ariadne.top"));
+        assertThat(top.resolve(find("Page: +(\\S+)", report))).content().contains("The failure became inevitable between");
+    }
+
+    @Test
+    void analysis_names_the_fault_that_decided_a_failure() {
+        assertThat(only(hosts.failures("one_interrupted_compaction", "inevitable=true")))
+                .contains("The failure became inevitable at ")
+                .containsPattern("#{20} 100% {2}after: ");
+        assertThat(only(hosts.failures("always_fails", "inevitable=true"))).contains("inevitable from the start");
+    }
+
+    @Test
+    void report_says_how_many_passing_seeds_confirm_a_fix() {
+        String report = only(hosts.failures("decided_at_three_seconds", "keepGoing=true"));
+        FailureRate rate = new FailureRate(Long.parseLong(find("(\\d+) of 100 failed", report)), 100);
+        assertThat(report).contains("; " + rate.seedsToConfirmFix() + " passing seeds would confirm a fix (99%)");
+    }
+
+    /** Simulates bugs with random rates, and keeps those that show the observed rate. */
+    @Test
+    void one_unfixed_bug_in_a_hundred_passes_that_many_seeds() {
+        long needed = new FailureRate(2, 20).seedsToConfirmFix();
+        SplittableRandom random = new SplittableRandom(1);
+        int bugs = 0;
+        double missed = 0;
+        while (bugs < 20_000) {
+            double rate = random.nextDouble();
+            if (random.doubles(20).filter(seed -> seed < rate).count() == 2) {
+                bugs++;
+                missed += Math.pow(1 - rate, (double) needed);
+            }
+        }
+        assertThat(missed / bugs).isCloseTo(0.01, within(0.002));
+    }
+
+    @Test
+    void single_seed_on_machines_runs_twice() {
+        assertThat(runs()).as("the warm-up may differ from later runs in a new JVM").isBetween(2, 3);
+        assertThat(runs()).isEqualTo(2);
+        assertThat(runs("seed=1")).isEqualTo(2);
+    }
+
+    private int runs(String... options) {
+        System.setProperty("searching.runs", "");
+        assertThat(machines.failures("counts_its_runs", options)).isEmpty();
+        return System.clearProperty("searching.runs").length();
+    }
+}
