@@ -8,17 +8,27 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.ProgramFiles;
 import dev.ariadne.sim.world.Trace;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Classes behave on a machine as on a JVM of their own, in the first process and in later ones. */
 class ClassLoadingTest {
@@ -49,6 +59,60 @@ class ClassLoadingTest {
         assertThat(sim.warnings()).isEmpty();
     }
 
+    @Test
+    void each_process_generates_its_own_classes_although_all_others_are_reused() throws Exception {
+        List<String> expected = new ArrayList<>(ThreadsTest.real(GeneratedClassCases.class));
+        expected.addAll(List.copyOf(expected));
+        List<String> printed = new ArrayList<>();
+        Sim sim = twice(getClass().getClassLoader(), GeneratedClassCases.class.getName(), printed);
+        assertThat(printed).isEqualTo(expected);
+        assertThat(sim.warnings()).isEmpty();
+    }
+
+    /** Links a call site to a counter, which a later process must not inherit. */
+    public static final class Bootstraps {
+        private Bootstraps() {}
+
+        public static CallSite link(MethodHandles.Lookup lookup, String name, MethodType type) throws Exception {
+            return new ConstantCallSite(lookup.bind(new AtomicInteger(), "incrementAndGet", type));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_custom_call_site_turns_reuse_off_only_if_it_is_linked(boolean isCalled, @TempDir Path classes)
+            throws Exception {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, "Links", null, "java/lang/Object", null);
+        int access = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC;
+        MethodVisitor count = writer.visitMethod(access, "count", "()I", null, null);
+        String descriptor = Type.getMethodDescriptor(
+                Bootstraps.class.getMethod("link", MethodHandles.Lookup.class, String.class, MethodType.class));
+        Handle link = new Handle(Opcodes.H_INVOKESTATIC, Type.getInternalName(Bootstraps.class), "link", descriptor, false);
+        count.visitInvokeDynamicInsn("count", "()I", link);
+        count.visitInsn(Opcodes.IRETURN);
+        count.visitMaxs(0, 0);
+        MethodVisitor main = writer.visitMethod(access, "main", "([Ljava/lang/String;)V", null, null);
+        main.visitFieldInsn(Opcodes.GETSTATIC, "java/lang/System", "out", "Ljava/io/PrintStream;");
+        if (isCalled) {
+            main.visitMethodInsn(Opcodes.INVOKESTATIC, "Links", "count", "()I", false);
+        } else {
+            main.visitInsn(Opcodes.ICONST_1);
+        }
+        main.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/io/PrintStream", "println", "(I)V", false);
+        main.visitInsn(Opcodes.RETURN);
+        main.visitMaxs(0, 0);
+        Files.write(classes.resolve("Links.class"), writer.toByteArray());
+
+        List<String> printed = new ArrayList<>();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            Sim sim = twice(loader, "Links", printed);
+            assertThat(printed).containsExactly("1 1", "1 1");
+            assertThat(sim.warnings()).hasSize(isCalled ? 1 : 0).allMatch(text -> text.contains("Bootstraps"));
+        }
+    }
+
     public static final class Generates {
         static final class Generated {}
 
@@ -61,11 +125,11 @@ class ClassLoadingTest {
     }
 
     @Test
-    void generating_a_class_turns_reuse_off_with_a_warning() {
+    void defining_a_class_that_compiled_code_knows_turns_reuse_off_with_a_warning() {
         List<String> printed = new ArrayList<>();
         Sim sim = twice(getClass().getClassLoader(), Generates.class.getName(), printed);
         assertThat(printed).containsExactly("1 defined", "1 defined");
-        assertThat(sim.warnings()).singleElement().asString().contains("Class reuse is off", "generates classes");
+        assertThat(sim.warnings()).singleElement().asString().contains("Class reuse is off", "Generates$Generated");
     }
 
     @Test

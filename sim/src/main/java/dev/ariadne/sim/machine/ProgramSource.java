@@ -107,7 +107,7 @@ final class ProgramSource {
     }
 
     void giveBack(ProgramSpace space) {
-        if (space.reuseObstacle().isEmpty()) {
+        if (space.isReusable()) {
             space.reset();
             synchronized (idle) {
                 idle.push(space);

@@ -6,6 +6,7 @@ import dev.ariadne.sim.hook.ClassCaches;
 import dev.ariadne.sim.hook.ClassShape;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.HashHooks;
+import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.hook.StaticFields;
@@ -40,6 +41,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     private static final byte[] INVALID_CLASS = {0};
 
     private final ProgramSource program;
+    private final GeneratedClasses generated;
     private final Initializers initializers = new Initializers();
     private final Map<CodeLocation, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
@@ -52,6 +54,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     ProgramSpace(ProgramSource program) {
         super(program.parent());
         this.program = program;
+        generated = new GeneratedClasses(program);
         setDefaultAssertionStatus(true); // regardless of the JVM's options
     }
 
@@ -75,10 +78,22 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         }
     }
 
+    /** Whether a later process should use these classes. */
+    boolean isReusable() {
+        return reuseObstacle == null && !generated.areTooMany();
+    }
+
     /** Clears all static state for the next process. */
     void reset() {
         initializers.reset();
         defined.forEach(ClassCaches::forget);
+        for (String alias : generated.endProcess()) {
+            Class<?> type = findLoadedClass(alias.replace('/', '.'));
+            if (type != null) {
+                StaticFields.release(type);
+                ClassCaches.forget(type);
+            }
+        }
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
     }
@@ -172,17 +187,46 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     }
 
     @Override
-    public byte[] rewrite(ClassLoader definer, byte[] file, Definition definition) {
+    public byte[] generates(byte[] file) {
+        try {
+            return generated.add(file);
+        } catch (RuntimeException malformed) {
+            return file; // the JVM reports what is wrong with it
+        }
+    }
+
+    @Override
+    public String jvmName(String name) {
+        if (name.startsWith("[") && name.endsWith(";")) {
+            int start = name.indexOf('L') + 1;
+            return name.substring(0, start) + jvmName(name.substring(start, name.length() - 1)) + ";";
+        }
+        return name.contains("/")
+                ? name
+                : generated.jvmName(name.replace('.', '/')).replace('/', '.');
+    }
+
+    @Override
+    public void links(String bootstrapClass) {
+        preventReuse("the program links calls with " + bootstrapClass);
+    }
+
+    @Override
+    public byte[] rewrite(ClassLoader definer, byte[] original, Definition definition) {
         String type = "a class";
         try {
-            type = ProgramClasses.nameOf(file);
+            type = ProgramClasses.nameOf(original);
+            boolean isOwn = definer == this && definition != Definition.HIDDEN;
+            byte[] file = isOwn && fromClassPath.contains(type)
+                    ? original
+                    : generated.rename(original, isOwn && generated.hasAlias(type));
             if (definition == Definition.HIDDEN && type.contains("$$Lambda")) {
                 return file; // it only calls a method that is already rewritten
             }
-            RewrittenClass rewritten = definer == this && definition != Definition.HIDDEN
-                    ? rewriteOwn(type, file, definition)
+            RewrittenClass rewritten = isOwn
+                    ? rewriteOwn(type, file, definition, file != original)
                     : program.classes().rewriteDynamic(file);
-            ProgramLoaders.remember(definer, type.replace('/', '.'), rewritten.shape());
+            ProgramLoaders.remember(definer, Names.withoutAliases(type).replace('/', '.'), rewritten.shape());
             return rewritten.file();
         } catch (RuntimeException | StackOverflowError e) {
             Guest guest = Guest.of(Thread.currentThread());
@@ -193,19 +237,23 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         }
     }
 
-    private RewrittenClass rewriteOwn(String type, byte[] file, Definition definition) {
+    /** @param usesAliases whether the class refers to a class that this process has generated */
+    private RewrittenClass rewriteOwn(String type, byte[] file, Definition definition, boolean usesAliases) {
         boolean isProxy = !fromClassPath.contains(type) && ProgramClasses.isProxy(file);
         if (definition == Definition.REDEFINED) {
             preventReuse("an agent, such as Mockito's, changes the program's classes");
-        } else if (!fromClassPath.contains(type) && !isProxy) {
-            preventReuse("the program generates classes at run time");
+        } else if (isProxy && usesAliases) {
+            preventReuse("the program creates a proxy for an interface that it generated");
+        } else if (!fromClassPath.contains(type) && !isProxy && !generated.hasAlias(type)) {
+            generated.addUnaliased(type);
+            preventReuse("the program defines " + type.replace('/', '.') + " at run time");
         }
-        if (!isProxy && program.file(type).isEmpty()) {
+        if (isProxy ? usesAliases : generated.hasAlias(type) || program.file(type).isEmpty()) {
             return program.classes().rewriteDynamic(file);
         }
         RewrittenClass rewritten = program.rewrite(type, file);
         for (String bootstrap : rewritten.retainingBootstraps()) {
-            preventReuse("the program links calls with " + bootstrap.replace('/', '.'));
+            preventReuse("the program computes constants with " + bootstrap.replace('/', '.'));
         }
         return rewritten;
     }

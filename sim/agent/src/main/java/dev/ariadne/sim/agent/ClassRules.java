@@ -16,6 +16,7 @@ final class ClassRules {
 
     static void add(Rules rules) {
         loading(rules);
+        aliases(rules);
         initialization(rules);
         reflection(rules);
         indirectCalls(rules);
@@ -42,6 +43,22 @@ final class ClassRules {
                 LOOKUP + "defineHiddenClassWithClassData([B" + OBJECT + options, "ProgramLoaders.hiddenClass");
         rules.outside("sun/instrument/InstrumentationImpl.transform(Ljava/lang/Module;" + LOADER + STRING + CLASS
                 + "Ljava/security/ProtectionDomain;[BZ)[B");
+    }
+
+    private static void aliases(Rules rules) {
+        String loader = "java/lang/ClassLoader.";
+        rules.replaceFirstArgument(LOOKUP + "defineClass([B)" + CLASS, "AliasHooks.defines");
+        rules.replaceFirstArgument(
+                loader + "defineClass(" + STRING + "[BIILjava/security/ProtectionDomain;)" + CLASS,
+                "AliasHooks.defines");
+        rules.replaceFirstArgument(loader + "findLoadedClass(" + STRING + ")" + CLASS, "AliasHooks.finds");
+        for (String more : List.of("", CLASS, "Z" + LOADER, "Z" + LOADER + CLASS)) {
+            rules.replaceFirstArgument("java/lang/Class.forName(" + STRING + more + ")" + CLASS, "AliasHooks.finds");
+        }
+        rules.returns("java/lang/Throwable.getMessage()" + STRING, "Names.message");
+        rules.returns("java/lang/NullPointerException.getMessage()" + STRING, "Names.message");
+        // Up to JDK 21, reflection generates classes, which must use the names that the JVM knows.
+        rules.outside("jdk/internal/reflect/AccessorGenerator.getClassName(" + CLASS + "Z)" + STRING);
     }
 
     private static void initialization(Rules rules) {

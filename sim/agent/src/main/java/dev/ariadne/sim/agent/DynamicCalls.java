@@ -9,17 +9,11 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Examines the call sites and constants that a program class links at run time. The JVM links each of them once, so a result that keeps objects
- * of one process would show them to the next.
+ * of one process would show them to the next. {@code LinkHooks} reports such a call site when it is linked, because most never are: the Scala
+ * compiler adds one to every class that has a lambda.
  */
 final class DynamicCalls extends MethodVisitor {
     private static final String SWITCHES = "java/lang/runtime/SwitchBootstraps";
-
-    /** Classes of bootstrap methods whose results keep no objects of the program. */
-    private static final Set<String> STATELESS = Set.of(
-            "java/lang/invoke/LambdaMetafactory",
-            "java/lang/invoke/StringConcatFactory",
-            "java/lang/runtime/ObjectMethods",
-            SWITCHES);
 
     private final Set<String> retainingBootstraps;
 
@@ -34,9 +28,6 @@ final class DynamicCalls extends MethodVisitor {
         if (bootstrap.getOwner().equals(SWITCHES) && hasEnumLabels(bootstrap, arguments)) {
             linker =
                     new Handle(Opcodes.H_INVOKESTATIC, Rules.HOOKS + "SwitchHooks", "link", bootstrap.getDesc(), false);
-        } else if (!STATELESS.contains(bootstrap.getOwner())
-                && !bootstrap.getOwner().startsWith(Rules.HOOKS)) {
-            retainingBootstraps.add(bootstrap.getOwner());
         }
         super.visitInvokeDynamicInsn(name, descriptor, linker, arguments);
     }

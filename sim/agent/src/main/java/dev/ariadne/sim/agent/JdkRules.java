@@ -61,7 +61,7 @@ final class JdkRules {
     private static void chance(Rules rules) {
         rules.call("java/lang/Object.hashCode()I", "HashHooks.hashCode");
         rules.call("java/lang/System.identityHashCode(Ljava/lang/Object;)I", "HashHooks.identityHashCode");
-        rules.answer("java/lang/Class.getName()Ljava/lang/String;", "Names.isHidden", "Names.getName");
+        rules.answer("java/lang/Class.getName()Ljava/lang/String;", "Names.mayBeUnstable", "Names.getName");
         rules.after("java/lang/StackTraceElement.computeFormat()V", "Names.settle");
         rules.call("java/lang/Math.random()D", "ChanceHooks.random");
         rules.answer("java/util/Random.seedUniquifier()J", "ChanceHooks.seed");

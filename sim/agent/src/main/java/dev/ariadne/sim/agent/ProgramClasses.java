@@ -85,7 +85,7 @@ public final class ProgramClasses {
         return holder == null ? null : holder.replace('/', '.');
     }
 
-    /** Whether no class rewritten so far has {@linkplain RewrittenClass#retainingBootstraps call sites that prevent reuse}. */
+    /** Whether no class rewritten so far has {@linkplain RewrittenClass#retainingBootstraps constants that prevent reuse}. */
     public boolean areReusable() {
         return !retainsConstants;
     }

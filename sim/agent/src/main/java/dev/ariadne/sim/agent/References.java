@@ -11,7 +11,7 @@ import org.objectweb.asm.ClassReader;
 
 /** Finds the references of a class in its class file. */
 public final class References {
-    private static final int CLASS = 7;
+    static final int CLASS = 7;
     private static final int FIELD = 9;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
@@ -82,7 +82,8 @@ public final class References {
         return false;
     }
 
-    private static List<String> of(byte[] file) {
+    /** Returns the internal names of the classes in the constant pool of a class file. */
+    public static List<String> of(byte[] file) {
         ClassReader reader = new ClassReader(file);
         char[] buffer = new char[reader.getMaxStringLength()];
         List<String> names = new ArrayList<>();

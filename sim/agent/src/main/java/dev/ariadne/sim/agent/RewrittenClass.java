@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The result of rewriting a program class.
  *
- * @param retainingBootstraps the classes of bootstrap methods whose results could keep objects from an earlier process
+ * @param retainingBootstraps the classes of the bootstrap methods of dynamic constants, which could keep objects from an earlier process
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
 public record RewrittenClass(byte[] file, ClassShape shape, List<String> retainingBootstraps) {}

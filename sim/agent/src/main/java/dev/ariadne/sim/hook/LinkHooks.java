@@ -25,19 +25,34 @@ public final class LinkHooks {
     public static boolean isShared(
             Object caller, Object bootstrap, Object name, Object type, Object arguments, Object[] appendix) {
         ClassLoader loader = ((Class<?>) caller).getClassLoader();
-        if (!(loader instanceof ProgramLoader)) {
+        if (!(loader instanceof ProgramLoader program)) {
             return ProgramLoaders.owner(loader) == null;
         }
         Guest.beginOutside();
         try {
             Class<?> declaring =
                     TrustedLookup.LOOKUP.revealDirect((MethodHandle) bootstrap).getDeclaringClass();
+            if (!isStateless(declaring)) {
+                program.links(declaring.getName());
+            }
             return declaring.getClassLoader() == null;
         } catch (IllegalArgumentException notDirect) {
+            program.links("a bootstrap method of its own");
             return false;
         } finally {
             Guest.endOutside();
         }
+    }
+
+    /** Whether the call sites from a class's bootstrap methods keep no objects of the program. */
+    private static boolean isStateless(Class<?> bootstraps) {
+        return switch (bootstraps.getName()) {
+            case "java.lang.invoke.LambdaMetafactory",
+                    "java.lang.invoke.StringConcatFactory",
+                    "java.lang.runtime.ObjectMethods",
+                    "java.lang.runtime.SwitchBootstraps" -> true;
+            default -> ProgramLoaders.isHook(bootstraps.getName());
+        };
     }
 
     /** The same for JDK 17. */

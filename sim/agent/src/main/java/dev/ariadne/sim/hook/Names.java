@@ -1,11 +1,18 @@
 package dev.ariadne.sim.hook;
 
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Stabilizes the names of generated classes, in which the JVM includes an address and a counter. */
+/** Stabilizes the names of generated classes, in which the JVM includes an address and a counter, and hides {@linkplain AliasHooks aliases}. */
 public final class Names {
     private static final long NAME = offset(Class.class, "name");
     private static final long METHOD = offset(StackTraceElement.class, "methodName");
+    private static final long DECLARING_CLASS = offset(StackTraceElement.class, "declaringClass");
+
+    /** An alias is a name, this text, a number and {@link #ALIAS_END}. */
+    private static final String ALIAS = "$ariadne#";
+
+    private static final char ALIAS_END = '~';
 
     /** The prefix of the generated methods that replace the static initializers of a program. */
     private static final String INITIALIZER = "$ariadne$";
@@ -25,16 +32,53 @@ public final class Names {
         if (element.getMethodName().startsWith(INITIALIZER)) {
             Guest.UNSAFE.putReference(element, METHOD, "<clinit>");
         }
+        if (isAlias(element.getClassName())) {
+            Guest.UNSAFE.putReference(element, DECLARING_CLASS, withoutAliases(element.getClassName()));
+        }
+    }
+
+    /** Returns the alias of a class in the given process of a loader. */
+    public static String alias(String name, int generation) {
+        return name + ALIAS + generation + ALIAS_END;
+    }
+
+    /** Whether a class, or the element class of an array, has an alias as its name. */
+    public static boolean isAlias(String name) {
+        int last = name.length() - 1;
+        return last > 0 && name.charAt(name.charAt(last) == ';' ? last - 1 : last) == ALIAS_END && name.contains(ALIAS);
+    }
+
+    /** Replaces each alias in a text with the name that the program chose. */
+    public static String withoutAliases(String text) {
+        int start = text.indexOf(ALIAS);
+        int end = start < 0 ? -1 : text.indexOf(ALIAS_END, start);
+        return end < 0 ? text : text.substring(0, start).concat(withoutAliases(text.substring(end + 1)));
+    }
+
+    /** Filters the message of an exception, in which the JVM may have named classes. */
+    public static @Nullable String message(@Nullable String message, Throwable thrown) {
+        return message == null ? null : withoutAliases(message);
+    }
+
+    public static @Nullable String message(@Nullable String message, NullPointerException thrown) {
+        return message(message, (Throwable) thrown);
     }
 
     /** The part of a name that is the same in every JVM. */
     static String stable(String name) {
         int lambda = name.indexOf("$$Lambda");
         int end = lambda < 0 ? name.indexOf('/') : lambda + "$$Lambda".length();
-        return end < 0 ? name : name.substring(0, end);
+        return withoutAliases(end < 0 ? name : name.substring(0, end));
     }
 
     /** Returns whether {@link #getName} must replace {@code Class.getName}. */
+    public static boolean mayBeUnstable(Class<?> type) {
+        Object known = Guest.UNSAFE.getReference(type, NAME);
+        return (known == null || isAlias((String) known) || type.isHidden()) && Guest.isHere();
+    }
+
+    /** @deprecated use {@link #mayBeUnstable} */
+    @Deprecated
     public static boolean isHidden(Class<?> type) {
         return type.isHidden() && Guest.isHere();
     }
@@ -44,7 +88,11 @@ public final class Names {
         Guest guest = Objects.requireNonNull(Guest.current());
         guest.inside = true;
         try {
-            return stable(known == null ? type.getName() : (String) known);
+            String name = known == null ? type.getName() : (String) known;
+            if (type.isHidden()) {
+                return stable(name);
+            }
+            return isAlias(name) ? withoutAliases(name).intern() : name;
         } finally {
             guest.inside = false;
         }

@@ -29,6 +29,19 @@ public interface ProgramLoader {
         return type;
     }
 
+    /** Reports that a process defines a class in this loader, and returns the class file with {@linkplain AliasHooks aliases} applied. */
+    default byte[] generates(byte[] file) {
+        return file;
+    }
+
+    /** Returns the binary name by which the JVM knows a class or an array class. It differs only for a generated class. */
+    default String jvmName(String name) {
+        return name;
+    }
+
+    /** Reports that one of this loader's classes links a call site with a bootstrap method whose result may keep objects of the process. */
+    default void links(String bootstrapClass) {}
+
     /** Rewrites a class that this loader, or a loader created by its program, is about to define. */
     default byte[] rewrite(ClassLoader definer, byte[] file, Definition definition) {
         return file;

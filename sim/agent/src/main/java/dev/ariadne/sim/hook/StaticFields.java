@@ -95,6 +95,19 @@ public final class StaticFields {
         mark(null);
     }
 
+    /** Drops the references in the static fields of a generated class that no process will use again. */
+    public static void release(Class<?> type) {
+        ClassShape shape = ProgramLoaders.shape(type);
+        if (shape == null) {
+            return;
+        }
+        for (Map.Entry<String, String> field : shape.staticFields.entrySet()) {
+            if (field.getValue().length() > 1) {
+                UNSAFE.putReference(type, UNSAFE.objectFieldOffset(type, field.getKey()), null);
+            }
+        }
+    }
+
     /** Copies the values to the fields of the same names in another class. */
     public void copyTo(Class<?> other) {
         for (int i = 0; i < offsets.length; i++) {

@@ -1,0 +1,106 @@
+package dev.ariadne.sim.machine;
+
+import dev.ariadne.sim.agent.ClassRenamer;
+import dev.ariadne.sim.agent.ProgramClasses;
+import dev.ariadne.sim.agent.References;
+import dev.ariadne.sim.agent.SharedClasses;
+import dev.ariadne.sim.hook.Names;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Chooses the aliases of the classes that the current process generates in a {@link ProgramSpace}, such as the proxies of cglib and Byte Buddy.
+ * The first process uses aliases too, so that it behaves like all later ones. All names here are internal names.
+ */
+final class GeneratedClasses {
+    /** The JVM unloads the classes of a loader only all together, so a space with this many generated classes is discarded. */
+    private static final int CLASSES_MAX = 20_000;
+
+    private final ProgramSource program;
+    private final Set<String> aliased = ConcurrentHashMap.newKeySet();
+
+    /** The generated classes that are defined under their own names. */
+    private final Set<String> unaliased = ConcurrentHashMap.newKeySet();
+
+    private volatile int generation;
+    private int total;
+
+    GeneratedClasses(ProgramSource program) {
+        this.program = program;
+    }
+
+    /** Gives a new class an alias if that is possible, and returns the class file to define. */
+    byte[] add(byte[] file) {
+        String type = ProgramClasses.nameOf(file);
+        if (!mayHaveAlias(type)) {
+            return file;
+        }
+        aliased.add(type);
+        return rename(file, true);
+    }
+
+    /** Records a generated class that did not pass through {@link #add}, or got no alias there. */
+    void addUnaliased(String type) {
+        unaliased.add(type);
+    }
+
+    /**
+     * Whether a name is one that only generated code can refer to. The references of classes on the class path cannot be renamed, because the
+     * JVM resolves them once for all processes. Generators put a {@code $} in their names, and so does a compiler for a nested class.
+     */
+    private boolean mayHaveAlias(String type) {
+        int dollar = type.lastIndexOf('$');
+        if (dollar < 0
+                || Names.isAlias(type)
+                || unaliased.contains(type)
+                || SharedClasses.contains(type)
+                || program.file(type).isPresent()) {
+            return false;
+        }
+        return program.file(type.substring(0, dollar))
+                .filter(outer -> References.of(outer.bytes()).contains(type))
+                .isEmpty();
+    }
+
+    /** Whether a class has an alias in this process. The argument may be the alias. */
+    boolean hasAlias(String type) {
+        return aliased.contains(Names.withoutAliases(type));
+    }
+
+    /** Returns the name by which the JVM knows a class. */
+    String jvmName(String type) {
+        return aliased.contains(type) ? Names.alias(type, generation) : type;
+    }
+
+    /**
+     * Applies the aliases to a class file that is defined at run time.
+     *
+     * @param hasAlias whether the class itself has an alias; such a class may refer to companions that are generated later
+     */
+    byte[] rename(byte[] file, boolean hasAlias) {
+        if (aliased.isEmpty()) {
+            return file;
+        }
+        String own = ProgramClasses.nameOf(file);
+        return ClassRenamer.rename(file, type -> {
+            if (hasAlias) {
+                return aliased.contains(type) || mayHaveAlias(type) ? Names.alias(type, generation) : type;
+            }
+            return type.equals(own) ? type : jvmName(type);
+        });
+    }
+
+    /** Forgets the classes of the current process, and returns their aliases. */
+    List<String> endProcess() {
+        List<String> aliases = aliased.stream().map(this::jvmName).toList();
+        total += aliases.size();
+        aliased.clear();
+        generation++;
+        return aliases;
+    }
+
+    boolean areTooMany() {
+        return total > CLASSES_MAX;
+    }
+}
