@@ -6,6 +6,8 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Trace;
 import java.lang.ref.WeakReference;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,8 +27,11 @@ public class LoaderCollectionTest {
     }
 
     @Test
-    void loaders_of_a_program_that_generates_classes_are_collected() throws Exception {
-        assertCollected(runTwice(getClass().getClassLoader(), "generate"));
+    void loaders_that_cannot_be_reused_are_collected() throws Exception {
+        // With a parent of its own, the program gets no classes that another test has used and may still refer to.
+        try (URLClassLoader programs = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
+            assertCollected(runTwice(programs, "generate"));
+        }
     }
 
     @Test
