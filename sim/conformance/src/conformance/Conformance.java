@@ -26,7 +26,7 @@ public final class Conformance {
 
     private record Job(Suite suite, TestCase test) {}
 
-    /** The numbers of one row of the table. */
+    /** The test counts in one row of the result table. */
     private static final class Counts {
         long leftOut;
         long failOnRealJdk;

@@ -77,7 +77,7 @@ final class MachineRuns implements AutoCloseable {
             requests.writeObject(request);
             requests.flush();
         } catch (IOException e) {
-            // The worker has ended, which the wait for its verdict reports.
+            // The worker has exited. The caller detects that when it waits for the verdict.
         }
     }
 

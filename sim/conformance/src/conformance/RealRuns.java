@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs the tests of a suite on the real JDK, with one JVM for each test class, and caches the verdicts in a file. */
 final class RealRuns {
-    /** Most tests sleep for most of their time. */
+    /** Several JVMs can run in parallel, because most tests spend their time sleeping. */
     private static final int PARALLEL_JVMS = 8;
 
     private static final Duration CPU_LIMIT = Duration.ofSeconds(20);

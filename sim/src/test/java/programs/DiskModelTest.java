@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The choice of a file system, and its effect on a machine. */
+/** Tests how a test chooses a file system, and how that choice affects a machine. */
 class DiskModelTest {
     private static final Budget BUDGET = new Budget(1_000, 1_000_000_000);
     private static final Simulation ONE_MACHINE = sim -> sim.machine("host");

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JUnit's features apply to the instance that a run uses. */
+/** Checks that JUnit's features apply to the test instance that a simulated run uses. */
 class JunitFeaturesTest {
     private static String setting = "";
 
@@ -44,7 +44,7 @@ class JunitFeaturesTest {
         className = info.getTestClass().orElseThrow().getSimpleName();
     }
 
-    /** Fails if its callbacks run for an instance on which the test does not. */
+    /** Fails if its callbacks run for an instance on which the test itself does not run. */
     static final class Steps implements BeforeEachCallback, AfterEachCallback {
         final List<String> done = new ArrayList<>();
 

@@ -6,7 +6,7 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import java.time.Duration;
 
-/** Tests of programs that have a bug, beside the same programs without it. {@link PlantedBugsTest} runs them. */
+/** Tests of programs that have a bug, and of the same programs without the bug. {@link PlantedBugsTest} runs them. */
 final class PlantedBugs {
     private int acknowledged;
     private int kept = -1;

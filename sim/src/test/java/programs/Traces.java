@@ -2,7 +2,7 @@ package programs;
 
 import java.lang.reflect.InvocationTargetException;
 
-/** Prints where it is: from a static initialiser, through reflection, and out of its main method. */
+/** Prints stack traces from a static initializer, from a reflective call and from its main method. */
 public final class Traces {
     private Traces() {}
 

@@ -24,7 +24,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** What docs/tutorial.md shows is what a reader gets. */
+/** Checks that a reader of {@code docs/tutorial.md} gets the output that the page shows. */
 class TutorialTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\n(.*?)```\n");
     private static final Pattern VIOLATION = Pattern.compile("Check .* \\(seed (\\d+), .*\n.*");
@@ -100,7 +100,7 @@ class TutorialTest {
         return new URLClassLoader(new URL[] {directory.toUri().toURL()}).loadClass("tutorial.RegisterTest");
     }
 
-    /** The messages of all tests that fail. */
+    /** Returns the messages of all tests that fail. */
     private static List<String> run(Class<?> test, Map<String, String> settings) {
         List<String> failures = new ArrayList<>();
         LauncherFactory.create()

@@ -60,7 +60,8 @@ public final class NodeLoop implements Closeable {
     private static final int BATCH_MAX = 512;
 
     /**
-     * The maximum number of consecutive turns on another thread. If inputs keep arriving, the loop's thread takes over.
+     * The maximum number of consecutive loop iterations that a caller's thread runs. If inputs keep arriving, the
+     * loop's own thread takes over.
      */
     private static final int LENT_TURNS_MAX = 3;
 

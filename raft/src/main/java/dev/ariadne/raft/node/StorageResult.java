@@ -33,7 +33,9 @@ sealed interface StorageResult {
     /** The snapshot file no longer exists. */
     record ChunkMissing(NodeId to, Snapshot snapshot) implements StorageResult {}
 
-    /** The first {@code received} bytes of the file that {@code chunk} belongs to are stored. */
+    /**
+     * Confirms that the first {@code received} bytes of a snapshot file are stored. {@code chunk} identifies that file.
+     */
     record ChunkKept(SnapshotChunk chunk, long received) implements StorageResult {}
 
     /** The received file is complete and verified. */

@@ -18,7 +18,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots between a leader and a follower: §7. */
+/** Tests the transfer of snapshots from a leader to a follower (§7 of the Raft paper). */
 class SnapshotTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);

@@ -174,7 +174,7 @@ class NodeLoopTest {
             }));
             other.start();
             Uninterruptibles.awaitUninterruptibly(under);
-            loop.bring(now -> later.countDown()); // the other turn may or may not still be running
+            loop.bring(now -> later.countDown()); // the previous iteration of the loop may or may not still be running
             assertThat(Uninterruptibles.awaitUninterruptibly(later, Duration.ofSeconds(10)))
                     .isTrue();
         }

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts how often each name was reached, including zero times. Counting must be cheap, because it can happen after every event. */
+/**
+ * Counts how often each named check or buggify point was reached, and also lists those that never were. Counting must
+ * be cheap, because it can happen after every event.
+ */
 final class NameCounts {
     private final Map<String, long[]> times = new LinkedHashMap<>();
 

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts the runs of a batch that reached each name. The order of the runs does not matter. */
+/**
+ * Counts, for each named check or buggify point, the runs of a batch that reached it. The order of the runs does not
+ * matter.
+ */
 public final class Reached {
     private final TreeMap<String, Long> runsByName = new TreeMap<>();
     private long runs;

@@ -19,8 +19,8 @@ final class Ext4 extends LinuxFileSystem {
     }
 
     /**
-     * An append to a block that is already allocated logs the new length at once, and nothing orders the data before it. If the append
-     * continues beyond that block, the outcome depends on the size of the kernel's folios.
+     * An append to a block that is already allocated logs the new length at once, without waiting for the data to reach
+     * the device. If the append continues beyond that block, the outcome depends on the size of the kernel's folios.
      */
     @Override
     void afterWrite(Inode inode, long oldSize, long offset) {
@@ -54,7 +54,10 @@ final class Ext4 extends LinuxFileSystem {
         zeroTail(inode, Math.min(oldSize, inode.size()));
     }
 
-    /** Orders the block that contains an offset before the next commit, as ext4 does when it zeroes the rest of that block. */
+    /**
+     * Requires the block that contains an offset to reach the device before the next commit. ext4 does this when it
+     * zeroes the rest of that block.
+     */
     private void zeroTail(Inode inode, long offset) {
         if (offset % PAGE != 0 && inode.isAllocated(offset / PAGE)) {
             inode.orderedPages.add(offset / PAGE);
@@ -67,14 +70,17 @@ final class Ext4 extends LinuxFileSystem {
         allocateDelayedBlocks(inode); // auto_da_alloc
     }
 
-    /** Writes the ordered blocks. A commit cannot allocate blocks, so it skips the pages that lack one. */
+    /**
+     * Writes the blocks that must reach the device before the commit. A commit cannot allocate blocks, so it skips the
+     * pages that lack one.
+     */
     @Override
     void beforeCommit(Inode inode) {
         if (!inode.orderedPages.isEmpty()) {
             long diskSize = inode.diskSize();
             writeAndWait(inode, inode.orderedPages.first(), inode.orderedPages.last(), inode::hasBlock);
             inode.orderedPages.clear();
-            if (inode.isLastPageDirty()) { // the length then waits for the write-back of that page
+            if (inode.isLastPageDirty()) { // the new length is logged only after that page is written back
                 inode.setDiskSize(diskSize);
             }
         }

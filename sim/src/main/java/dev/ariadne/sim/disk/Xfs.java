@@ -24,7 +24,10 @@ final class Xfs extends LinuxFileSystem {
     @Override
     void afterSubmit(Inode inode, long end) {}
 
-    /** Writes the data between the logged length and the new one first. After a file has shrunk, the next close starts write-back. */
+    /**
+     * Writes the data between the logged length and the new length before the new length is logged. After a file has
+     * shrunk, the next close starts write-back.
+     */
     @Override
     void afterTruncate(Inode inode, long oldSize) {
         if (inode.size() > inode.diskSize()) {

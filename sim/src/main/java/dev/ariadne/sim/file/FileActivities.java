@@ -26,7 +26,10 @@ public final class FileActivities {
         this.workingDirectory = workingDirectory;
     }
 
-    /** Returns the name that activities use for an absolute path: the path itself, or just the file name for a file in the root. */
+    /**
+     * Returns the name under which a traced run records an absolute path: the path itself, or just the file name for a
+     * file in the root.
+     */
     public static String nameOf(String absolute) {
         return absolute.length() > 1 && absolute.lastIndexOf('/') == 0 ? absolute.substring(1) : absolute;
     }

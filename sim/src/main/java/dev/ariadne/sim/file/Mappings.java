@@ -14,8 +14,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory mappings of a process. Mappings of a file share a {@link PageCache}. The disk collects stores from it before the file is
- * read, written or synced, when the process ends, and periodically. A collected store then behaves like an unsynced write.
+ * The memory mappings of a process. Mappings of a file share a {@link PageCache}. The simulated disk looks for the
+ * program's writes in that cache periodically, when the process ends, and before the file is read, written or synced.
+ * It treats them as unsynced file writes.
  */
 final class Mappings {
     private static final long COLLECT_NANOS = 15_000_000_000L;
@@ -49,7 +50,7 @@ final class Mappings {
         }
     }
 
-    /** Maps an existing range as a buffer, inside a call of the content. */
+    /** Maps an existing range of the file as a buffer. It must be called inside {@link Content#call}. */
     MappedByteBuffer buffer(Content content, MapMode mode, long position, long size) throws IOException {
         Mapping mapping = prepare(content, mode, position, size);
         MappedByteBuffer real = source(content, mapping).map(mode, position, size);
@@ -57,7 +58,7 @@ final class Mappings {
         return size == 0 ? real : files.services.expose(real, () -> unmap(mapping));
     }
 
-    /** Maps an existing range as a {@code MemorySegment}, inside a call of the content. */
+    /** Maps an existing range of the file as a {@code MemorySegment}. It must be called inside {@link Content#call}. */
     Object segment(Content content, MapMode mode, long position, long size, Object arena) throws IOException {
         Mapping mapping = prepare(content, mode, position, size);
         Object segment = Segments.map(source(content, mapping), mode, position, size, arena);
@@ -110,7 +111,10 @@ final class Mappings {
         }
     }
 
-    /** Lets the periodic writeback of the disk reach stores that the program never forces. */
+    /**
+     * Schedules a periodic search for writes to mappings, so that the disk writes them back even if the program never
+     * calls {@code force}.
+     */
     private void scheduleCollection() {
         if (!isCollectionScheduled) {
             isCollectionScheduled = true;
@@ -164,7 +168,7 @@ final class Mappings {
         }
     }
 
-    /** Collects all stores and frees the memory, because the process has ended. */
+    /** Passes all writes to mappings on to the disk and frees the memory, because the process has ended. */
     void close() throws IOException {
         for (PageCache cache : caches.values()) {
             cache.close();

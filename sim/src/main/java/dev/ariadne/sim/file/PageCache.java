@@ -118,7 +118,10 @@ final class PageCache implements SharedMemory {
         }
     }
 
-    /** Collects the last stores and frees the memory. A buffer that is still used afterwards reads zeros and does not crash the JVM. */
+    /**
+     * Passes the remaining writes on to the disk, and frees the memory. A buffer that is still used afterwards reads
+     * zeros and does not crash the JVM.
+     */
     void close() throws IOException {
         try (channel) {
             file.collect(0, Long.MAX_VALUE);

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class SimWatchService implements WatchService {
     private static final int EVENTS_MAX = 512;
 
-    /** A thread that waits here waits for the test too, so it uses a timeout and is not reported as deadlocked. */
+    /**
+     * A waiting thread parks with this timeout. The test may still change the directory, so the thread must not be
+     * reported as deadlocked.
+     */
     private static final long PARK_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final SimFiles files;

@@ -70,7 +70,7 @@ public final class SystemFiles {
         return listings.containsKey(path) || (next != null && next.startsWith(path + "/"));
     }
 
-    /** Returns the virtual file at an absolute path, or null if the disk answers for the path. */
+    /** Returns the virtual file at an absolute path, or null if the path belongs to the simulated disk. */
     @Nullable
     ExternalFile find(SimFiles files, String given, String absolute, boolean follows) {
         int slash = absolute.indexOf('/', 1);

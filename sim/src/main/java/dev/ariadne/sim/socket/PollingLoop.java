@@ -8,15 +8,21 @@ final class PollingLoop {
     private static final int MISSES_BEFORE_FIRST_PAUSE = 1_024;
     private static final int MISSES_BETWEEN_PAUSES = 32;
 
-    /** After this much time between two polls, the caller evidently lets time pass by itself. */
+    /** If this much simulated time passes between two polls, the caller is not spinning. */
     private static final long GAP_NANOS = 50_000;
 
-    /** Longer than the gap, so a loop over many descriptors pauses for only one of them. */
+    /**
+     * The shortest pause. It is longer than {@link #GAP_NANOS}, so a loop over many descriptors pauses for only one of
+     * them.
+     */
     private static final long PAUSE_MIN_NANOS = 100_000;
 
     private static final long PAUSE_MAX_NANOS = 1_000_000;
 
-    /** Successful calls also take time in the end, or a loop of one-byte writes would fill megabytes of buffer at one instant. */
+    /**
+     * The number of successful calls after which time must pass. Otherwise a loop of one-byte writes would fill
+     * megabytes of buffer at one instant.
+     */
     private static final int CALLS_PER_INSTANT = 1_024;
 
     private static final long CALL_NANOS = 2_000;
@@ -52,7 +58,9 @@ final class PollingLoop {
         return pause;
     }
 
-    /** Records the end of a pause, which must not count as a gap. */
+    /**
+     * Records the end of a pause that this class imposed, so that the pause is not mistaken for a wait by the program.
+     */
     void resumed(long now) {
         callsAtThisInstant = 0;
         lastPollAt = now;

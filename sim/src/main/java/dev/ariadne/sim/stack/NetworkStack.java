@@ -83,9 +83,9 @@ public final class NetworkStack implements Booted {
     }
 
     /**
-     * Creates the stack of a machine, which follows Linux more closely in three ways. A reset does not overtake data that was sent before
-     * it. An accepted connection keeps its port in use. A full send buffer that is smaller than the peer's acknowledgement interval is
-     * acknowledged at once.
+     * Creates the stack of a machine, which follows Linux more closely in three ways. A reset does not overtake data
+     * that was sent before it. An accepted connection keeps its port in use. A full send buffer is acknowledged
+     * immediately if it is too small to trigger the peer's usual acknowledgement.
      *
      * @param neighbours returns the hosts that receive broadcasts and multicasts
      */
@@ -257,7 +257,10 @@ public final class NetworkStack implements Booted {
         connectionsOf(end -> end.remote.host() == peer).forEach(TcpEnd::disconnected);
     }
 
-    /** Closes all connections, as an operating system does when a process ends. Returns the deputy that rejects later packets. */
+    /**
+     * Closes all connections, as an operating system does when a process ends. Returns a stand-in for the operating
+     * system, which rejects later packets.
+     */
     public Deputy retire() {
         close();
         connections.values().forEach(this::rememberUnacknowledged);

@@ -16,12 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The events that led to one event of a run: its cause, the cause of that, and so on back to the faults. The causes of a state change, and of
- * the slice's end, include the previous state change of the same process. The end also depends on that process's last sync and on the last
- * state change of any other process.
+ * The events that led to one event of a run: its cause, the cause of that, and so on back to the faults. The causes of
+ * a state change, and of the final event, include the previous state change of the same process. The final event also
+ * depends on that process's last sync and on the last state change of any other process.
  *
- * <p>A message counts as one event, its arrival, and timers are skipped. If there are too many causes, the nearest are kept. All faults are kept
- * if there are few of them, because then the plan has been shrunk.
+ * <p>A message counts as one event, its arrival, and timers are skipped. If there are too many causes, the nearest are
+ * kept. All faults are kept if there are few of them, because then the plan has been shrunk.
  */
 public final class Slice {
     /** A run with more faults has not been shrunk, so most of its faults are irrelevant. */
@@ -170,7 +170,7 @@ public final class Slice {
         return List.copyOf(found);
     }
 
-    /** A first start explains nothing, since every process has one. */
+    /** Returns whether an event is a process's first start. That explains nothing, since every process has one. */
     private static boolean isFirstStart(Event event) {
         return event.kind().equals("start") && event.text().startsWith("#1 ");
     }
@@ -227,7 +227,7 @@ public final class Slice {
         }
     }
 
-    /** Adds the data that crashes in the slice discarded on the process where the slice ends. */
+    /** Adds the data that the listed crashes discarded on the process of the final event. */
     private void addLosses() {
         long where = subjectOfEnd();
         for (Event event : events) {
