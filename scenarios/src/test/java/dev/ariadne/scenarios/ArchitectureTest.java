@@ -63,6 +63,7 @@ class ArchitectureTest {
                     "sim.process",
                     "sim.file",
                     "sim.stack",
+                    "sim.schedule",
                     "sim.thread",
                     "sim.socket",
                     "sim.machine",

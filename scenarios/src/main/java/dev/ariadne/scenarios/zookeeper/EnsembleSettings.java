@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.zookeeper;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -41,7 +42,8 @@ record EnsembleSettings(
             "snap-count",
             "sends-snapshots",
             "known",
-            DiskModel.KNOB);
+            DiskModel.KNOB,
+            Scheduling.KNOB);
 
     /** Separates the texts of known violations. */
     private static final String OR = " || ";

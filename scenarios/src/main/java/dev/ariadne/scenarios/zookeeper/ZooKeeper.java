@@ -10,10 +10,12 @@ import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -106,7 +108,9 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         List<TimedFault> faults = FaultMix.draw(seed, servers, limits.focused(seed)).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();
-        return new Plan(NAME, seed, settings.toText(), faults, calls(seed, settings));
+        SortedMap<String, String> knobs = settings.toText();
+        knobs.put(Scheduling.KNOB, Scheduling.RANDOM.label());
+        return new Plan(NAME, seed, knobs, faults, calls(seed, settings));
     }
 
     private EnsembleSettings settings(long seed) {

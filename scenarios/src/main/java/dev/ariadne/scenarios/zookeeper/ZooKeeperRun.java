@@ -21,6 +21,7 @@ import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -167,6 +168,7 @@ public final class ZooKeeperRun {
         Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
         ledger = seen;
         playing.diskModel(settings.diskModel());
+        playing.schedule().use(Scheduling.of(plan.knobs()));
         settings.known().forEach(playing::ignoreViolation);
         Ensemble ensemble =
                 new Ensemble(playing, settings, programs, (server, why) -> mayBeRenewed(playing, server, why));

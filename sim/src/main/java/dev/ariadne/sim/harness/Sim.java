@@ -21,11 +21,14 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Nemesis;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Program;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Signals;
@@ -68,6 +71,7 @@ public final class Sim {
     private final SimNetwork network;
     private final Supervisor supervisor;
     private final Nemesis nemesis;
+    private final Schedule schedule;
     private final Buggify buggify;
     private final Checks checks;
 
@@ -95,7 +99,7 @@ public final class Sim {
 
     private Sim(Branch branch, Budget budget, Trace trace) {
         this.branch = branch;
-        given = branch.given();
+        given = branch.given().withFaults(Switches.otherFaults(branch.given()));
         this.budget = budget;
         world = new World(given.seed(), trace, given.reseeds());
         checks = new Checks(world::now, name -> trace.signal(world.now(), name));
@@ -113,6 +117,9 @@ public final class Sim {
         diskModel = branch.picksDiskModel()
                 ? DiskModel.defaultFor(world.draws("disk.model"))
                 : DiskModel.parse(given.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
+        schedule = new Schedule(world, branch.picksDiskModel() ? Scheduling.RANDOM : Scheduling.of(given.knobs()));
+        nemesis.aimWith(schedule);
+        schedule(Switches.of(branch.given()));
     }
 
     /**
@@ -312,6 +319,9 @@ public final class Sim {
         if (diskModel != DiskModel.STRICT) {
             saveKnob(DiskModel.KNOB, diskModel.label());
         }
+        if (schedule.scheduling() != Scheduling.LEGACY) {
+            saveKnob(Scheduling.KNOB, schedule.scheduling().label());
+        }
         added.add(machine);
         return machine;
     }
@@ -349,10 +359,28 @@ public final class Sim {
         machines().interleaveFields();
     }
 
+    /**
+     * Sets the longest time for which the scheduler holds a thread at a line of code. The default is 16 ms. Raise it for races with slow
+     * operations. Zero turns holds and spurious wake-ups off, for a test that measures exact times.
+     */
+    public void holdThreads(Duration atMost) {
+        checkArgument(
+                !atMost.isNegative() && atMost.toDays() == 0,
+                "holdThreads needs a time from zero to less than a day, but got %s.",
+                atMost);
+        schedule.longestHold(atMost);
+    }
+
+    /** Returns the scheduling decisions of this run, and the code sites that its machines have reached. */
+    @Internal
+    public Schedule schedule() {
+        return schedule;
+    }
+
     private Machines machines() {
         Machines there = machines;
         if (there == null) {
-            there = new Machines(world, supervisor, network);
+            there = new Machines(world, supervisor, network, schedule);
             machines = there;
             atEnd(there::close);
         }
@@ -401,6 +429,7 @@ public final class Sim {
 
     FaultWindow openWindow(Faults faults, List<Machine> clients, BooleanSupplier clientsAreActive) {
         healed = false;
+        schedule.restart();
         FaultWindow window =
                 new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
         if (!begun) {
@@ -422,6 +451,7 @@ public final class Sim {
 
     private void endFaults(Runnable end) {
         healed = true;
+        schedule.calm();
         world.trace().record(world.now(), "heal", 0, 0, 0, "all faults end");
         end.run();
         buggify.stop(world.now());

@@ -94,6 +94,9 @@ final class Workload {
         boolean hasClients = !starting.isEmpty();
         BooleanSupplier isActive = () -> !hasClients || !unfinished().isEmpty();
         window = faults == null ? null : sim.openWindow(faults, starting, isActive);
+        if (hasClients && clients.size() == starting.size()) {
+            sim.schedule().restart(); // the servers' startup has used up the initial rate of holds
+        }
         unstartedClients.clear();
         clientsAreRunning = true;
         starting.forEach(Services::startFirstTime);

@@ -4,6 +4,7 @@ import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Causes;
@@ -89,7 +90,7 @@ record TracedRun(
             all.add("file system " + sim.diskModel().label());
         }
         sim.plan().knobs().forEach((name, value) -> {
-            if (!name.equals(DiskModel.KNOB)) {
+            if (!name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB)) {
                 all.add(name + "=" + value);
             }
         });

@@ -6,6 +6,8 @@ import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
@@ -39,11 +41,15 @@ public final class Machines {
     private @Nullable HttpProbe probe;
 
     public Machines(World world, Supervisor supervisor, SimNetwork network) {
+        this(world, supervisor, network, new Schedule(world, Scheduling.RANDOM));
+    }
+
+    public Machines(World world, Supervisor supervisor, SimNetwork network, Schedule schedule) {
         this.world = world;
         this.supervisor = supervisor;
         this.network = network;
         monitors = new Monitors(world.draws("thread.notify"), true);
-        relay = new Relay(world);
+        relay = new Relay(world, schedule);
         ClassPath.load();
     }
 

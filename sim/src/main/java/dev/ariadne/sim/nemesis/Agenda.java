@@ -14,12 +14,17 @@ final class Agenda {
     }
 
     void at(long time, Runnable event) {
+        world.schedule(time, cancellable(event));
+    }
+
+    /** Returns an action that does nothing after the next {@link #drop}. */
+    Runnable cancellable(Runnable action) {
         int scheduled = round;
-        world.schedule(time, () -> {
+        return () -> {
             if (scheduled == round) {
-                event.run();
+                action.run();
             }
-        });
+        };
     }
 
     void after(long nanos, Runnable event) {

@@ -308,6 +308,35 @@ public sealed interface Fault {
         }
     }
 
+    /**
+     * Injects another fault when a thread of a machine passes a code site for the {@code nth} time from now on. The fault begins before the
+     * instruction at the site takes effect.
+     */
+    record AtSite(int node, String site, long nth, Fault fault) implements Fault {
+        public AtSite {
+            checkSite(node, site, nth);
+            checkArgument(!(fault instanceof ThreadSwitch), "a hold or wake-up names its own site");
+        }
+    }
+
+    /** A scheduling decision. It counts from the start of the run, so its time in a plan is always 0. */
+    sealed interface ThreadSwitch extends Fault {}
+
+    /** Holds the thread that passes a code site for the machine's {@code nth} time. A hold of 0 only lets other threads run first. */
+    record Hold(int node, String site, long nth, long nanos) implements ThreadSwitch {
+        public Hold {
+            checkSite(node, site, nth);
+            checkNanos(nanos);
+        }
+    }
+
+    /** Ends the machine's {@code nth} wait at a code site spuriously. */
+    record WakeUp(int node, String site, long nth) implements ThreadSwitch {
+        public WakeUp {
+            checkSite(node, site, nth);
+        }
+    }
+
     /** One direction between two nodes. */
     record Direction(int from, int to) {
         public Direction {
@@ -318,6 +347,15 @@ public sealed interface Fault {
 
     private static void checkNode(int node) {
         checkArgument(node >= 0, "a node must not be negative, is %s", node);
+    }
+
+    private static void checkSite(int node, String site, long nth) {
+        checkNode(node);
+        checkArgument(
+                !site.isEmpty() && site.chars().noneMatch(Character::isWhitespace),
+                "site must be a name such as com.acme.Client.send:42, but is '%s'",
+                site);
+        checkArgument(nth >= 1, "nth must be at least 1, but is %s", nth);
     }
 
     private static void checkNanos(long nanos) {

@@ -15,11 +15,18 @@ import java.util.stream.Collectors;
 
 /** The fields of one plan line. Reading a field removes it, so that unknown fields can be reported. */
 final class FaultFields {
+    /** The last field of a line. Its value is the rest of the line, and may contain spaces. */
+    private static final String LAST = "then";
+
     private final Map<String, String> values = new LinkedHashMap<>();
 
     static FaultFields parse(List<String> words) {
         FaultFields fields = new FaultFields();
-        for (String word : words) {
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            if (word.startsWith(LAST + "=")) {
+                return fields.last(String.join(" ", words.subList(i, words.size())).substring(LAST.length() + 1));
+            }
             int equals = word.indexOf('=');
             checkArgument(equals > 0, "expected key=value, found '%s'", word);
             String key = word.substring(0, equals);
@@ -45,6 +52,10 @@ final class FaultFields {
     FaultFields put(String key, Object value) {
         values.put(key, value.toString());
         return this;
+    }
+
+    FaultFields last(String text) {
+        return put(LAST, text);
     }
 
     FaultFields put(LinkQuality quality) {
@@ -104,6 +115,10 @@ final class FaultFields {
 
     String word(String key) {
         return take(key, "a word", text -> text);
+    }
+
+    String last() {
+        return word(LAST);
     }
 
     DiskCall call(String key) {

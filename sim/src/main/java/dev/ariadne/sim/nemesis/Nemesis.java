@@ -5,6 +5,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ public final class Nemesis {
 
     private final List<FaultCase> cases = new ArrayList<>();
     private @Nullable FaultAtlas atlas;
+    private @Nullable Schedule schedule;
 
     /** @param usual the quality of all links while no network fault is active */
     public Nemesis(World world, Supervisor supervisor, SimNetwork network, LinkQuality usual) {
@@ -63,6 +65,12 @@ public final class Nemesis {
     /** Makes disk corruption subject to an atlas. Without one, all corruption is permitted. */
     public void guardWith(FaultAtlas permits) {
         atlas = permits;
+    }
+
+    /** Sets the schedule of the run's machines. Without this call, lines that name a code site have no effect. */
+    @Internal
+    public void aimWith(Schedule ofMachines) {
+        schedule = ofMachines;
     }
 
     /** Sets how targets such as "leader" are resolved. Without this call, they name no node. */
@@ -110,6 +118,13 @@ public final class Nemesis {
 
     /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
     void schedule(@Nullable String kind, TimedFault timed) {
+        if (timed.fault() instanceof Fault.ThreadSwitch line) {
+            // A switch is not an event, so that a planned schedule has the hash of the run that recorded it.
+            if (schedule != null) {
+                schedule.plan(Switches.fromLine(line));
+            }
+            return;
+        }
         FaultCase it = new FaultCase(timed.fault());
         cases.add(it);
         if (kind != null) {
@@ -129,8 +144,19 @@ public final class Nemesis {
             return;
         }
         it.begin();
-        if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it) && !custom.begin(it)) {
+        if (it.fault instanceof Fault.AtSite aimed) {
+            arm(it, aimed);
+        } else if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it) && !custom.begin(it)) {
             throw new AssertionError(it.fault);
+        }
+    }
+
+    private void arm(FaultCase it, Fault.AtSite aimed) {
+        if (schedule != null) {
+            schedule.trigger(aimed.node(), aimed.site(), aimed.nth(), agenda.cancellable(() -> {
+                it.feel(true);
+                schedule(null, new TimedFault(world.now(), aimed.fault()));
+            }));
         }
     }
 

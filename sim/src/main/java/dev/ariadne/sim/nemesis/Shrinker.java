@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.schedule.Scheduling;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,10 +139,10 @@ public final class Shrinker {
             };
         }
 
-        /** The file system always stays: without that knob, a plan would run under the strict model. */
+        /** The file system and the scheduling always stay: without their knobs, a plan would run under the rules of older versions. */
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
-                    .filter(name -> !name.equals(DiskModel.KNOB))
+                    .filter(name -> !name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB))
                     .toList();
         }
 

@@ -6,6 +6,7 @@ import com.google.common.net.InetAddresses;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.process.Host;
+import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.stack.Endpoint;
 import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.stack.NetworkStack;
@@ -198,7 +199,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public @Nullable DatagramPacket receive(int socket) throws IOException {
-        thread().point();
+        thread().point(Use.RECEIVE);
         PacketSocket receiver = (PacketSocket) polled(socket);
         DatagramPacket packet = receiver.receive();
         transferred(receiver, packet != null);
@@ -207,7 +208,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public void send(int socket, byte[] data, @Nullable InetSocketAddress to) throws IOException {
-        thread().point();
+        thread().point(Use.SEND);
         ((PacketSocket) find(socket)).send(data, to);
         transfers++;
     }
@@ -247,7 +248,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public void connectUnix(int socket, String file) throws IOException {
-        thread().point();
+        thread().point(Use.SEND);
         UnixSocket client = (UnixSocket) find(socket);
         while (!client.connect(file)) {
             if (!client.isBlocking || client.isReleased()) {
@@ -267,7 +268,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public byte @Nullable [] read(int descriptor, int most) throws IOException {
-        thread().point();
+        thread().point(Use.RECEIVE);
         Descriptor source = polled(descriptor);
         byte[] data = source.readNow(most);
         transferred(source, data != null && data.length > 0);
@@ -276,13 +277,13 @@ public final class Sockets extends NetCalls {
 
     @Override
     public int write(int descriptor, byte[] data) throws IOException {
-        thread().point();
+        thread().point(Use.SEND);
         return find(descriptor).write(data);
     }
 
     @Override
     public int write(int descriptor, Source data) throws IOException {
-        thread().point();
+        thread().point(Use.SEND);
         Descriptor sink = polled(descriptor);
         int done = 0;
         try {
@@ -314,7 +315,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public boolean writeUrgent(int socket, byte value) throws IOException {
-        thread().point();
+        thread().point(Use.SEND);
         StreamSocket sink = (StreamSocket) find(socket);
         while (!sink.writeUrgent(value)) {
             if (!awaitWritable(sink)) {

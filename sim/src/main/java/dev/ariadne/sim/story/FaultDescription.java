@@ -37,6 +37,7 @@ public final class FaultDescription {
         String text = description.ofProcess(fault);
         text = text == null ? description.ofNetwork(fault) : text;
         text = text == null ? description.ofDisk(fault) : text;
+        text = text == null ? description.ofSite(fault) : text;
         return text == null ? Sentences.fault(PlanText.write(fault)) : text;
     }
 
@@ -65,6 +66,24 @@ public final class FaultDescription {
         } catch (PlanFormatException e) {
             return Sentences.fault(event.text()); // anyone can record such an event
         }
+    }
+
+    private @Nullable String ofSite(Fault fault) {
+        if (fault instanceof Fault.AtSite f) {
+            return "when " + name(f.node()) + " reaches " + site(f.site(), f.nth()) + ": " + of(f.fault(), names);
+        } else if (fault instanceof Fault.Hold f) {
+            String stop = f.nanos() == 0 ? " is preempted" : " is held" + lasting(f.nanos());
+            return "a thread of " + name(f.node()) + stop + " at " + site(f.site(), f.nth());
+        } else if (fault instanceof Fault.WakeUp f) {
+            return "a thread of " + name(f.node()) + " wakes up spuriously at " + site(f.site(), f.nth());
+        }
+        return null;
+    }
+
+    /** Omits the package of a site, its number within the line, and the hash of its callers. */
+    private static String site(String name, long nth) {
+        return name.replaceFirst("^.*\\.([^.]+\\.[^.]+:)", "$1").replaceFirst("(\\.\\d+)?(~\\w+)?$", "")
+                + (nth == 1 ? "" : " (pass " + nth + ")");
     }
 
     private @Nullable String ofProcess(Fault fault) {

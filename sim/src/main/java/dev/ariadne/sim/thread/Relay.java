@@ -1,5 +1,7 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.World;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Relay {
     private final World world;
+    private final Schedule schedule;
     private final Carriers carriers = new Carriers();
 
     /** The thread to which the driver handed the turn, and on which the driver waits. */
@@ -30,7 +33,16 @@ public final class Relay {
     private volatile boolean isRecalled;
 
     public Relay(World world) {
+        this(world, new Schedule(world, Scheduling.LEGACY));
+    }
+
+    public Relay(World world, Schedule schedule) {
         this.world = world;
+        this.schedule = schedule;
+    }
+
+    Schedule schedule() {
+        return schedule;
     }
 
     Carriers carriers() {

@@ -7,6 +7,8 @@ import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.TestThreads;
 import dev.ariadne.sim.hook.TraceHooks;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Timer;
 import java.util.ArrayList;
@@ -106,6 +108,11 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     private final HeldMonitors jdkMonitors = new HeldMonitors(this);
 
+    private final SitePasses passes = new SitePasses(this);
+
+    /** Whether this thread waits for the end of a hold. */
+    private boolean isHeld;
+
     /** A JVM monitor that this thread holds and must release while it waits. */
     private @Nullable Object without;
 
@@ -130,6 +137,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         this.thread = thread;
         this.number = number;
         label = "thread" + number;
+        hasExtraPoints = threads.scheduling() != Scheduling.LEGACY;
         observer = threads.activities().observe(this);
         draws = threads.host.draws("thread.draws." + number);
         if (threads.relay.carriers().areUsed() && !TestThreads.isClaimed(thread)) {
@@ -157,6 +165,10 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** Returns the name of this thread in traces. */
     String label() {
         return label;
+    }
+
+    int number() {
+        return number;
     }
 
     boolean isDaemon() {
@@ -418,14 +430,41 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public void point() {
+        point(Use.MEMORY);
+    }
+
+    /** Passes a switch point at the current site. */
+    public void point(Use use) {
         checkAlive();
         threads.detail("point", label);
         if (observer != null) {
             simulate(observer::atSchedulingPoint);
         }
-        if (threads.preempts()) {
-            yieldNow();
+        passes.point(use);
+    }
+
+    /** Suspends this thread for a time that clock faults do not affect. The program sees it as runnable. */
+    void holdFor(long nanos) {
+        isHeld = true;
+        threads.host.laterAnywhere(nanos, "hold", () -> {
+            isHeld = false;
+            wake();
+        });
+        while (isHeld) {
+            waitFor(Long.MAX_VALUE, false);
         }
+    }
+
+    @Override
+    public void beforeWait() {
+        if (hasExtraPoints) {
+            passes.beforeWait();
+        }
+    }
+
+    @Override
+    public boolean takeSpuriousWakeUp() {
+        return passes.takeSpuriousWakeUp();
     }
 
     @Override
@@ -484,7 +523,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             Baton.rest();
             return;
         }
-        if (!isPermitted && !isInterrupted) {
+        if (!takeSpuriousWakeUp() && !isPermitted && !isInterrupted) {
             if (nanos == Long.MAX_VALUE) {
                 threads.monitors.checkLocks(this);
             }
@@ -548,7 +587,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     @Override
     public void starts(Thread other) {
         checkAlive();
-        threads.add(other);
+        threads.add(other).passes.startedBy(passes);
     }
 
     @Override
@@ -756,7 +795,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         waitsOn = monitor;
         try {
             showWaiting(nanos != 0);
-            threads.monitors.await(this, monitor, nanos == 0 ? Long.MAX_VALUE : nanos);
+            long timeout = nanos == 0 ? Long.MAX_VALUE : nanos;
+            threads.monitors.await(this, monitor, takeSpuriousWakeUp() ? 0 : timeout);
             threads.shared.enterAgain(this, monitor, shared);
         } finally {
             waitState = Thread.State.RUNNABLE;
@@ -806,6 +846,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** Runs disk operations and waits until they have completed. */
     public void useDisk(Runnable calls) {
         checkAlive();
+        passes.diskCall();
         boolean[] isOver = {false};
         boolean was = inside;
         inside = true;

@@ -3,6 +3,9 @@ package dev.ariadne.sim.thread;
 import static com.google.common.base.Verify.verify;
 
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.schedule.MachineSites;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
@@ -26,6 +29,9 @@ public final class Threads {
     /** Some bugs need frequent thread switches, and others need one thread to run far ahead of another. */
     private static final int[] PLACES_PER_PREEMPTION = {3, 8, 24, 72};
 
+    /** Half of the processes switch threads at every one of their first points in the user's code, which finds races that need several switches. */
+    private static final int EAGER_PREEMPTIONS = 100;
+
     final ThreadedHost host;
     final ThreadOwner owner;
     final Monitors monitors;
@@ -34,6 +40,15 @@ public final class Threads {
     final Monitors shared;
 
     final Relay relay;
+    final Schedule schedule;
+    final MachineSites sites;
+
+    /** Null unless the run is traced and its schedule is planned. */
+    final @Nullable SwitchRecorder switches;
+
+    /** Whether the schedule knows the main class or the test of this process. */
+    boolean isEntryKnown;
+
     private final ActivityRecorder activities;
 
     /** The identity token of the process. */
@@ -44,6 +59,8 @@ public final class Threads {
 
     /** On average, one in this many scheduling points preempts the running thread. */
     private final int placesPerPreemption;
+
+    private int eagerPreemptions;
 
     private final List<SimThread> ready = new ArrayList<>();
 
@@ -78,15 +95,27 @@ public final class Threads {
         this.shared = shared;
         this.relay = relay;
         activities = new ActivityRecorder(host, owner::isUserClass);
+        schedule = relay.schedule();
+        sites = schedule.sitesOf(host.id());
+        switches = activities.isOn() && scheduling() == Scheduling.PLANNED ? new SwitchRecorder(host) : null;
         startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
         choice = host.draws("thread.choice");
         preemption = host.draws("thread.preemption");
         placesPerPreemption = PLACES_PER_PREEMPTION[preemption.nextInt(PLACES_PER_PREEMPTION.length)];
+        eagerPreemptions = scheduling() == Scheduling.RANDOM && preemption.chance(0.5) ? EAGER_PREEMPTIONS : 0;
     }
 
     public ActivityRecorder activities() {
         return activities;
+    }
+
+    public Scheduling scheduling() {
+        return schedule.scheduling();
+    }
+
+    boolean areSeveral() {
+        return all.size() > 1;
     }
 
     /** Starts a thread from outside the process, such as its main thread. */
@@ -210,8 +239,14 @@ public final class Threads {
     }
 
     /** Returns whether to preempt the running thread at this scheduling point. */
-    boolean preempts() {
-        return !ready.isEmpty() && preemption.nextInt(placesPerPreemption) == 0;
+    boolean preempts(boolean isInOwnCode) {
+        if (ready.isEmpty() || scheduling() == Scheduling.PLANNED) {
+            return false;
+        } else if (isInOwnCode && eagerPreemptions > 0) {
+            eagerPreemptions--;
+            return true;
+        }
+        return preemption.nextInt(placesPerPreemption) == 0;
     }
 
     /** Reads the local monotonic clock, which advances slightly with every reading. */

@@ -85,6 +85,18 @@ public record Activity(
         LOCK_WAIT(Category.THREAD, "wait forever for"),
         /** Follows a {@link #LOCK_WAIT}. The origin is where the lock was taken. The text is "ended" if its holder has ended. */
         LOCK_HELD(Category.THREAD, "hold"),
+        /** The last step of a thread before its {@link #HOLD}. For all steps, the target is a field or lock, and the text is the action. */
+        STEP_BEFORE_HOLD(Category.THREAD, ""),
+        /** A thread is held before a step. The position is the duration, which is 0 for a preemption. */
+        HOLD(Category.THREAD, "held before it"),
+        /** A step on a field or lock that a held thread has just used or is about to use. */
+        CONFLICTING_STEP(Category.THREAD, ""),
+        /** Any other step while a thread is held. */
+        OTHER_STEP(Category.THREAD, ""),
+        /** The step before which a thread was held. */
+        STEP_AFTER_HOLD(Category.THREAD, ""),
+        /** A wait returns without a notification. */
+        SPURIOUS_WAKE_UP(Category.THREAD, "wakes up spuriously when it"),
         /** A thread ends with an exception, which the text describes. The origin is where it was thrown. */
         UNCAUGHT(Category.PROCESS, "uncaught exception"),
         /** The process begins to exit. The target is the exit status. The text is empty unless the process was asked to stop. */
@@ -102,6 +114,11 @@ public record Activity(
             return category;
         }
 
+        /** Returns whether activities of this kind show how threads were interleaved. */
+        public boolean isOfSchedule() {
+            return compareTo(STEP_BEFORE_HOLD) >= 0 && compareTo(SPURIOUS_WAKE_UP) <= 0;
+        }
+
         /** Returns whether activities of this kind change something outside the process: they send data or change a file. */
         public boolean isEffect() {
             return this == REQUEST || this == RESPONSE || this == WRITE || this == RENAME || this == DELETE;
@@ -112,6 +129,8 @@ public record Activity(
     public String description() {
         if (kind == Kind.LOG) {
             return text;
+        } else if (kind.isOfSchedule()) {
+            return (kind.phrase + " " + text).strip();
         }
         String start = target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
         if (kind == Kind.RENAME) {

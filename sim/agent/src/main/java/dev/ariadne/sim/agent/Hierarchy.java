@@ -140,6 +140,16 @@ final class Hierarchy {
         return info(type).natives.contains(method);
     }
 
+    /** Whether a field is volatile and is declared by a class of the program. */
+    boolean isVolatile(String type, String field) {
+        for (String at = type; at != null && isOfProgram(at); at = info(at).parent) {
+            if (info(at).volatiles.contains(field)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean isPublic(String type) {
         return info(type).isPublic;
     }
@@ -191,6 +201,8 @@ final class Hierarchy {
         /** The native methods, by name and descriptor. */
         final Set<String> natives = new HashSet<>();
 
+        final Set<String> volatiles = new HashSet<>();
+
         /** All methods, by name and descriptor. */
         final Set<String> methods = ConcurrentHashMap.newKeySet();
 
@@ -235,6 +247,9 @@ final class Hierarchy {
         @Override
         public @Nullable FieldVisitor visitField(
                 int access, String name, String descriptor, @Nullable String signature, @Nullable Object value) {
+            if ((access & Opcodes.ACC_VOLATILE) != 0) {
+                info.volatiles.add(name);
+            }
             if ((access & Opcodes.ACC_STATIC) != 0) {
                 info.fields.put(name, value == null);
                 info.hasStaticState |= value == null;

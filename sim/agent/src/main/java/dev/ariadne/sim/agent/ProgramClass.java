@@ -56,6 +56,7 @@ final class ProgramClass extends ClassVisitor {
     private int version;
     private boolean isInterface;
     private @Nullable String parent;
+    private @Nullable String source;
     private boolean hasInitializer;
 
     private ProgramClass(ClassVisitor next, Context context, Map<String, Integer> loops) {
@@ -124,6 +125,12 @@ final class ProgramClass extends ClassVisitor {
     }
 
     @Override
+    public void visitSource(@Nullable String file, @Nullable String debug) {
+        source = file;
+        super.visitSource(file, debug);
+    }
+
+    @Override
     public void visitInnerClass(String inner, @Nullable String outer, @Nullable String simpleName, int access) {
         super.visitInnerClass(inner, outer, simpleName, version >= Opcodes.V1_5 ? access : modern(access));
     }
@@ -163,6 +170,7 @@ final class ProgramClass extends ClassVisitor {
                         method,
                         descriptor,
                         version,
+                        source,
                         loops.getOrDefault(method + descriptor, -1));
     }
 

@@ -32,6 +32,9 @@ public final class ProgramClasses {
         this.hierarchy = hierarchy;
         this.interleavesFields = interleavesFields;
         this.swapsStatics = swapsStatics;
+        if (interleavesFields) {
+            CollectionSteps.install(Attacher.instrumentation());
+        }
     }
 
     /** Returns a rewriter for classes that several processes use at once. Its code is slower, because it checks before every static access. */

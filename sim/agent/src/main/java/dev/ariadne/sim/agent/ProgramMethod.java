@@ -20,9 +20,6 @@ import org.objectweb.asm.Type;
 final class ProgramMethod extends CallRewriter {
     private static final String OBJECT_TO_NOTHING = "(Ljava/lang/Object;)V";
 
-    private static final Set<String> MAYBE_CONCURRENT =
-            Set.of("java/util/Map", "java/util/Set", "java/util/Queue", "java/util/Deque");
-
     /** The number of iterations after which a loop lets simulated time pass. It must be a power of two. */
     private static final int TURNS = 1 << 20;
 
@@ -33,7 +30,7 @@ final class ProgramMethod extends CallRewriter {
     /** Whether this is a static initializer that the JVM runs; see {@code JvmInitializers}. */
     private final boolean isJvmInitializer;
 
-    private final boolean hasPoints;
+    private final SwitchPoints points;
     private final boolean hasFrames;
     private final boolean canLinkLate;
     private final Label from = new Label();
@@ -69,6 +66,7 @@ final class ProgramMethod extends CallRewriter {
             String method,
             String descriptor,
             int version,
+            @Nullable String source,
             int turns) {
         super(
                 new InitializationChecks(
@@ -86,7 +84,7 @@ final class ProgramMethod extends CallRewriter {
         isStatic = (access & Opcodes.ACC_STATIC) != 0;
         isJvmInitializer = method.equals("<clinit>") && !context.shape().isReusable;
         isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
-        hasPoints = !context.leanMethods().contains(method + descriptor);
+        points = new SwitchPoints(mv, context, method, source, !context.leanMethods().contains(method + descriptor));
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
         this.turns = turns;
@@ -108,6 +106,9 @@ final class ProgramMethod extends CallRewriter {
             call(Rules.hook("ThreadHooks.begins"), "(Ljava/lang/Thread;)V");
         }
         if (isSynchronized) {
+            if (!isJvmInitializer) {
+                points.beforeMonitor(SwitchPoints.simpleName(owner) + (isStatic ? ".class" : ""));
+            }
             monitor("enter");
             super.visitLabel(from);
         }
@@ -143,7 +144,21 @@ final class ProgramMethod extends CallRewriter {
     }
 
     @Override
+    public void visitLineNumber(int line, Label start) {
+        points.atLine(line);
+        super.visitLineNumber(line, start);
+    }
+
+    @Override
+    public void visitLocalVariable(
+            String name, String descriptor, @Nullable String signature, Label start, Label end, int index) {
+        points.declaresVariable(name, descriptor);
+        super.visitLocalVariable(name, descriptor, signature, start, end, index);
+    }
+
+    @Override
     public void visitInsn(int opcode) {
+        points.before(opcode);
         if (opcode == Opcodes.MONITORENTER) {
             releases.entersMonitor();
             call(Rules.hook("MonitorHooks.enter"), OBJECT_TO_NOTHING);
@@ -169,6 +184,7 @@ final class ProgramMethod extends CallRewriter {
             monitor("leave");
             super.visitInsn(Opcodes.ATHROW);
         }
+        points.endOfMethod();
         entries.forEach(this::enter);
         returns.forEach(this::turn);
         super.visitMaxs(stack, locals);
@@ -257,25 +273,19 @@ final class ProgramMethod extends CallRewriter {
 
     @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-        if (hasPoints && context.interleavesFields() && !InitializationChecks.isCoverage(name)) {
-            call(Rules.hook("ThreadHooks.point"), "()V");
-        }
+        points.beforeField(opcode, type, name, descriptor);
         super.visitFieldInsn(opcode, type, name, descriptor);
-    }
-
-    /** Whether threads can communicate through a class or through one of its implementations. */
-    private boolean isPoint(String type) {
-        return type.startsWith("java/util/")
-                && (context.interleavesFields()
-                        || type.startsWith("java/util/concurrent/")
-                        || MAYBE_CONCURRENT.contains(type));
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        if (hasPoints && isPoint(type) && opcode != Opcodes.INVOKESPECIAL) {
-            call(Rules.hook("ThreadHooks.point"), "()V");
+        if (!points.beforeCall(opcode, type, name, descriptor)) {
+            rewriteCall(opcode, type, name, descriptor, isInterface);
+            points.afterCall(opcode, type, name, descriptor);
         }
+    }
+
+    private void rewriteCall(int opcode, String type, String name, String descriptor, boolean isInterface) {
         if (opcode != Opcodes.INVOKESPECIAL && !isInterface && mayInheritHookedMethod(type, name + descriptor)) {
             linkLate(opcode == Opcodes.INVOKESTATIC, type, name, descriptor);
         } else if (opcode != Opcodes.INVOKESTATIC && (name + descriptor).equals("getParent()Ljava/lang/ClassLoader;")) {

@@ -23,6 +23,16 @@ public abstract class Guest {
     /** Set while simulator code runs on this thread. Hooks then have no effect. */
     public boolean inside;
 
+    /** The index of the last code site that this thread has reached. */
+    public int site;
+
+    /** Whether this thread stops at the switch points that the legacy scheduler does not have. */
+    public boolean hasExtraPoints;
+
+    /** The JDK collection that the program has called last, if the run interleaves fields. */
+    @Nullable
+    Object collection;
+
     /** The nesting depth of {@link #beginOutside}. The next field saves {@link #inside} at the outermost call. */
     private int outside;
 
@@ -147,6 +157,14 @@ public abstract class Guest {
 
     /** Marks a scheduling point, at which another thread may be chosen to run. */
     public abstract void point();
+
+    /** Reports that the program is about to wait at the current {@link #site}. */
+    public void beforeWait() {}
+
+    /** Returns whether the wait that {@link #beforeWait} announced must end at once. Later calls return false. */
+    public boolean takeSpuriousWakeUp() {
+        return false;
+    }
 
     /** Reports that a loop has run so long that simulated time must pass. */
     public abstract void turns();

@@ -1,0 +1,109 @@
+package dev.ariadne.sim.agent;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instruction of a program at which threads can switch or I/O can begin. Rewritten code refers to a site by its {@link #index}, which
+ * depends on the order in which the JVM loaded classes. Anything that influences a run must use the {@link #name} instead.
+ */
+public final class CodeSite {
+    /** The kinds of instructions that are sites. */
+    public enum Kind {
+        READ,
+        VOLATILE_READ,
+        WRITE,
+        MONITOR,
+        CALL,
+    }
+
+    private static final Map<String, CodeSite> KNOWN = new HashMap<>();
+    private static volatile CodeSite[] all = new CodeSite[1024];
+
+    /** Stands for all sites in generated classes, and for a thread that has not reached any site. Its index is 0. */
+    public static final CodeSite UNKNOWN =
+            of("unknown", new StackTraceElement("", "", null, -1), Kind.CALL, "", "");
+
+    private final int index;
+    private final String name;
+    private final StackTraceElement frame;
+    private final Kind kind;
+    private final String method;
+    private volatile String subject;
+
+    private CodeSite(int index, String name, StackTraceElement frame, Kind kind, String subject, String method) {
+        this.index = index;
+        this.name = name;
+        this.frame = frame;
+        this.kind = kind;
+        this.subject = subject;
+        this.method = method;
+    }
+
+    /** Returns the site with the given properties. A class that is rewritten again gets the same sites. */
+    static synchronized CodeSite of(String name, StackTraceElement frame, Kind kind, String subject, String method) {
+        String key = name + ' ' + kind + ' ' + subject + ' ' + method;
+        @Nullable CodeSite site = KNOWN.get(key);
+        if (site == null) {
+            site = new CodeSite(KNOWN.size(), name, frame, kind, subject, method);
+            KNOWN.put(key, site);
+            CodeSite[] sites = site.index < all.length ? all : Arrays.copyOf(all, 2 * all.length);
+            sites[site.index] = site;
+            all = sites;
+        }
+        return site;
+    }
+
+    /** Returns the site with the given index. */
+    public static CodeSite at(int index) {
+        return all[index];
+    }
+
+    int index() {
+        return index;
+    }
+
+    /** Returns the name that plans use, such as {@code com.acme.Client.send:42}. Later sites of one line have the suffixes .2, .3 and so on. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the class, method and source line. */
+    public StackTraceElement frame() {
+        return frame;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /** Returns the field or variable that the instruction uses, or else its type. Sites with equal subjects probably use the same object. */
+    public String subject() {
+        return subject;
+    }
+
+    void subject(String variable) {
+        subject = variable;
+    }
+
+    /** Returns the name of the method that the instruction calls, or an empty string. */
+    public String called() {
+        return method;
+    }
+
+    public boolean releasesLock() {
+        return method.equals("unlock");
+    }
+
+    /** Describes the instruction, as in "writes count" or "calls pending.put". */
+    public String action() {
+        return switch (kind) {
+            case READ, VOLATILE_READ -> "reads " + subject;
+            case WRITE -> "writes " + subject;
+            case MONITOR -> "locks " + subject;
+            case CALL -> subject.isEmpty() ? "runs generated code" : "calls " + subject + "." + method;
+        };
+    }
+}

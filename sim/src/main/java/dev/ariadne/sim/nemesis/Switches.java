@@ -1,0 +1,54 @@
+package dev.ariadne.sim.nemesis;
+
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.schedule.Switch;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Converts between the scheduling decisions of a run and the lines of a plan. */
+@Internal
+public final class Switches {
+    private Switches() {}
+
+    public static boolean isSwitch(TimedFault line) {
+        return line.fault() instanceof Fault.ThreadSwitch;
+    }
+
+    /** Returns the holds and wake-ups of a plan. */
+    public static List<TimedFault> of(Plan plan) {
+        return plan.faults().stream().filter(Switches::isSwitch).toList();
+    }
+
+    /** Returns the lines of a plan that are neither holds nor wake-ups. */
+    public static List<TimedFault> otherFaults(Plan plan) {
+        return plan.faults().stream().filter(line -> !isSwitch(line)).toList();
+    }
+
+    /** Returns a plan whose threads switch only at the given lines. */
+    public static Plan withOnly(Plan plan, List<TimedFault> switches) {
+        TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
+        knobs.put(Scheduling.KNOB, Scheduling.PLANNED.label());
+        List<TimedFault> faults =
+                Stream.concat(switches.stream(), otherFaults(plan).stream()).toList();
+        return new Plan(plan.scenario(), plan.seed(), knobs, faults, plan.operations(), plan.reseeds());
+    }
+
+    public static TimedFault toLine(Switch made) {
+        return new TimedFault(
+                0,
+                made.nanos() == Switch.WAKE_UP
+                        ? new Fault.WakeUp(made.machine(), made.site(), made.nth())
+                        : new Fault.Hold(made.machine(), made.site(), made.nth(), made.nanos()));
+    }
+
+    static Switch fromLine(Fault.ThreadSwitch line) {
+        if (line instanceof Fault.Hold hold) {
+            return new Switch(hold.node(), hold.site(), hold.nth(), hold.nanos());
+        }
+        Fault.WakeUp wakeUp = (Fault.WakeUp) line;
+        return new Switch(wakeUp.node(), wakeUp.site(), wakeUp.nth(), Switch.WAKE_UP);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.ariadne.sim.schedule;
+
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Mixer;
+import dev.ariadne.sim.world.World;
+import java.util.List;
+
+/**
+ * Chooses holds and spurious wake-ups from the seed.
+ *
+ * <p>It makes a choice when a site is first passed in a new context, and then at exponentially growing intervals, so a rare site gets about as
+ * many holds as a hot one. A context is the thread's previous site and the site that started the thread. A hold can also apply to all later
+ * threads in the same context, so the chance of a bug does not fall with the number of threads that run the same code.
+ *
+ * <p>The chance of a hold falls with the number of choices so far. A small program therefore gets a hold at every few sites, and a large one
+ * gets a few dozen holds.
+ */
+final class HoldGenerator {
+    /** A hold lasts from 1/256 of the longest hold up to the longest, and each doubling is equally likely. */
+    private static final int OCTAVES = 8;
+
+    /** A hold is this many times less likely at later passes, which are many, and before an unlock, where it only delays the other threads. */
+    private static final int PENALTY = 6;
+
+    private static final double REPEAT_CHANCE = 0.75;
+    private static final double WAKE_UP_CHANCE = 0.5;
+
+    /** In the long run, threads are held for at most one part in this many of simulated time. */
+    private static final int TIME_SHARE = 20;
+
+    private static final int REPEATS_MAX = 500;
+
+    private final World world;
+    private final Draws draws;
+    private final long salt;
+
+    /** The chance of a hold at the first choices of a run: 1/2, 1/4 or 1/8. */
+    private final double density;
+
+    private final Odds ownCode = new Odds(12, 1.0 / 64);
+    private final Odds libraries = new Odds(2, 1.0 / 2_048);
+
+    private long longestNanos;
+
+    /** The time for which threads may still be held. It is refilled as simulated time passes, up to twice the longest hold. */
+    private long creditNanos;
+
+    private long refilledAt;
+
+    /** The end of the latest hold. Holds that overlap are charged only once. */
+    private long heldUntil;
+
+    /** Holds other threads that pass the site in the same context. */
+    static final class Rule {
+        final long context;
+        final long nanos;
+        int repeatsLeft = REPEATS_MAX;
+        int lastThread;
+
+        Rule(long context, long nanos, int thread) {
+            lastThread = thread;
+            this.context = context;
+            this.nanos = nanos;
+        }
+    }
+
+    /** The falling chance of a hold in one group of sites. */
+    private final class Odds {
+        private final double weight;
+        private final double floor;
+        private long choices;
+
+        Odds(double weight, double floor) {
+            this.weight = weight;
+            this.floor = floor;
+        }
+
+        double next() {
+            return Math.min(density, Math.max(floor, weight / ++choices));
+        }
+    }
+
+    HoldGenerator(World world, long longestNanos) {
+        this.world = world;
+        draws = world.draws("schedule.holds");
+        salt = draws.nextLong();
+        density = 1.0 / (2 << draws.nextInt(3));
+        longest(longestNanos);
+    }
+
+    void longest(long nanos) {
+        longestNanos = nanos;
+        creditNanos = 2 * nanos;
+    }
+
+    /** Raises the chance of a hold to its initial value, because the program is about to run new code. */
+    void restart() {
+        ownCode.choices = 0;
+        libraries.choices = 0;
+    }
+
+    /** Returns how long the thread that passes a site is held, or {@link Schedule#NO_HOLD}. */
+    long holdAt(Site site, Site previous, Site start, int thread) {
+        long context = previous.key + 31 * start.key;
+        long bit = 1L << Mixer.mix(context ^ salt);
+        boolean isNew = (site.contexts & bit) == 0;
+        if (isNew || --site.passesUntilChoice <= 0) {
+            site.contexts |= bit;
+            site.passesUntilChoice = 1 + draws.nextLong(site.passes);
+            boolean isPromising = isNew && !site.code.releasesLock();
+            double chance = (site.isOwn ? ownCode : libraries).next() / (isPromising ? 1 : PENALTY);
+            // A thread that has just sent a request may be overtaken by the response.
+            if (draws.chance(previous.use == SiteCoverage.Use.SEND ? Math.min(0.5, 4 * chance) : chance)) {
+                return begin(site, context, thread);
+            }
+        }
+        return site.rules.isEmpty() ? Schedule.NO_HOLD : repeat(site, context, thread);
+    }
+
+    private long begin(Site site, long context, int thread) {
+        long limit = Math.max(2, longestNanos >> draws.nextInt(OCTAVES));
+        long nanos = draws.nextLong(limit / 2, limit);
+        if (!charge(nanos)) {
+            return Schedule.NO_HOLD;
+        }
+        if (draws.chance(REPEAT_CHANCE)) {
+            site.add(new Rule(context, nanos, thread));
+        }
+        return nanos;
+    }
+
+    private long repeat(Site site, long context, int thread) {
+        for (Rule rule : site.rules) {
+            if (rule.context == context && rule.lastThread != thread) {
+                rule.lastThread = thread;
+                if (rule.repeatsLeft-- > 0 && charge(rule.nanos)) {
+                    return rule.nanos;
+                }
+                site.rules = List.of();
+                break;
+            }
+        }
+        return Schedule.NO_HOLD;
+    }
+
+    /** Returns whether a hold fits into the time limit, which keeps holds from causing timeouts in correct programs. */
+    private boolean charge(long nanos) {
+        long now = world.now();
+        creditNanos = Math.min(2 * longestNanos, creditNanos + (now - refilledAt) / TIME_SHARE);
+        refilledAt = now;
+        long cost = Math.max(0, now + nanos - Math.max(now, heldUntil));
+        if (cost > creditNanos) {
+            return false;
+        }
+        creditNanos -= cost;
+        heldUntil = Math.max(heldUntil, now + nanos);
+        return true;
+    }
+
+    /** Returns whether a wait ends spuriously. Waits in libraries never do, because their users cannot fix them. */
+    boolean wakesUpAt(Site site) {
+        return site.isOwn && draws.chance(WAKE_UP_CHANCE / site.waits);
+    }
+}

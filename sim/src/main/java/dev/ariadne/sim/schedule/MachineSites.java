@@ -1,0 +1,82 @@
+package dev.ariadne.sim.schedule;
+
+import dev.ariadne.sim.agent.CodeSite;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The sites that one machine has reached in a run. */
+public final class MachineSites {
+    private static final int PAGE_BITS = 7;
+    private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
+
+    private final Schedule schedule;
+    private final int machine;
+
+    /** The sites by their indexes. The table has two levels, because a run reaches few of the sites that a JVM knows. */
+    private @Nullable Site[] @Nullable [] pages = new Site[0][];
+
+    /** The sites in the order in which they were first reached. */
+    private final List<Site> reached = new ArrayList<>();
+
+    private final Map<String, Site> variants = new HashMap<>();
+    private final Map<String, Pending> pending = new HashMap<>();
+
+    MachineSites(Schedule schedule, int machine) {
+        this.schedule = schedule;
+        this.machine = machine;
+    }
+
+    /** Returns the site with the index of a {@link CodeSite}, or null if the machine has not reached it. */
+    public @Nullable Site find(int index) {
+        int number = index >>> PAGE_BITS;
+        Site[] page = number < pages.length ? pages[number] : null;
+        return page == null ? null : page[index & PAGE_MASK];
+    }
+
+    /** Adds a site that the machine has reached for the first time. */
+    public Site add(int index) {
+        int number = index >>> PAGE_BITS;
+        if (number >= pages.length) {
+            pages = Arrays.copyOf(pages, 2 * number + 1);
+        }
+        Site[] page = pages[number];
+        if (page == null) {
+            page = new Site[PAGE_MASK + 1];
+            pages[number] = page;
+        }
+        CodeSite code = CodeSite.at(index);
+        Site site = create(code, code.name());
+        page[index & PAGE_MASK] = site;
+        return site;
+    }
+
+    /** Returns the variant of a site for one chain of callers, given as a hash. Its name ends with a tilde and that hash. */
+    public Site withCallers(Site site, int callers) {
+        return variants.computeIfAbsent(
+                site.name + "~" + HexFormat.of().toHexDigits(callers), name -> create(site.code, name));
+    }
+
+    private Site create(CodeSite code, String name) {
+        Site site = new Site(machine, code, name, schedule.isOwn(code.frame().getClassName()), schedule.now());
+        site.pending = pending.isEmpty() ? null : pending.get(name);
+        reached.add(site);
+        return site;
+    }
+
+    Pending pendingAt(String name) {
+        return pending.computeIfAbsent(name, any -> {
+            Pending created = new Pending();
+            reached.stream().filter(site -> site.name.equals(name)).forEach(site -> site.pending = created);
+            return created;
+        });
+    }
+
+    List<Site> reached() {
+        return reached;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.ariadne.sim.schedule;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The planned switches and the armed faults of one site on one machine. */
+final class Pending {
+    /** The duration of each planned hold, by the number of its pass. */
+    final Map<Long, Long> holds = new HashMap<>();
+
+    /** The numbers of the waits that end spuriously. */
+    final Set<Long> wakeUps = new HashSet<>();
+
+    private final List<Trigger> triggers = new ArrayList<>();
+
+    private static final class Trigger {
+        final Runnable action;
+        long passesLeft;
+
+        Trigger(long passes, Runnable action) {
+            this.action = action;
+            passesLeft = passes;
+        }
+    }
+
+    void add(long passes, Runnable action) {
+        triggers.add(new Trigger(passes, action));
+    }
+
+    /** Counts a pass and runs the actions that are due. Returns whether there was one. */
+    boolean fire() {
+        List<Trigger> due = new ArrayList<>(0);
+        for (Trigger trigger : triggers) {
+            if (--trigger.passesLeft == 0) {
+                due.add(trigger);
+            }
+        }
+        triggers.removeAll(due);
+        due.forEach(trigger -> trigger.action.run());
+        return !due.isEmpty();
+    }
+}

@@ -1,0 +1,195 @@
+package dev.ariadne.sim.schedule;
+
+import dev.ariadne.sim.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The scheduling decisions of one run, for all its machines. */
+public final class Schedule {
+    public static final long NO_HOLD = -1;
+
+    private static final Duration DEFAULT_LONGEST_HOLD = Duration.ofMillis(16);
+
+    /** A run with more decisions is not recorded, because shrinking them would take too long. */
+    private static final int RECORDED_MAX = 5_000;
+
+    private final World world;
+    private final Map<Integer, MachineSites> machines = new TreeMap<>();
+    private final Set<String> ownPackages = new LinkedHashSet<>();
+    private final List<Switch> recorded = new ArrayList<>();
+    private Scheduling scheduling;
+    private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
+    private boolean isCalm;
+    private @Nullable HoldGenerator generator;
+
+    public Schedule(World world, Scheduling scheduling) {
+        this.world = world;
+        this.scheduling = scheduling;
+    }
+
+    public Scheduling scheduling() {
+        return scheduling;
+    }
+
+    /** Must be called before the first thread starts. */
+    public void use(Scheduling other) {
+        scheduling = other;
+    }
+
+    /** Sets the longest generated hold. Zero turns generated holds and spurious wake-ups off. */
+    public void longestHold(Duration time) {
+        longestHoldNanos = time.toNanos();
+        if (generator != null) {
+            generator.longest(longestHoldNanos);
+        }
+    }
+
+    /** Stops generating holds and spurious wake-ups, so that the system can recover undisturbed. */
+    public void calm() {
+        isCalm = true;
+    }
+
+    /** Generates holds again, at their initial rate. */
+    public void restart() {
+        isCalm = false;
+        if (generator != null) {
+            generator.restart();
+        }
+    }
+
+    /** Returns null if nothing is generated now. Every third seed, starting with 1, is a baseline with preemptions only. */
+    private @Nullable HoldGenerator generator() {
+        if (scheduling != Scheduling.RANDOM || isCalm || longestHoldNanos == 0 || isBaseline()) {
+            return null;
+        }
+        if (generator == null) {
+            generator = new HoldGenerator(world, longestHoldNanos);
+        }
+        return generator;
+    }
+
+    private boolean isBaseline() {
+        return Math.floorMod(world.seed(), 3) == 1;
+    }
+
+    // Plans.
+
+    /** Adds a switch of a plan. */
+    public void plan(Switch planned) {
+        Pending pending = sitesOf(planned.machine()).pendingAt(planned.site());
+        if (planned.nanos() == Switch.WAKE_UP) {
+            pending.wakeUps.add(planned.nth());
+        } else {
+            pending.holds.put(planned.nth(), planned.nanos());
+        }
+    }
+
+    /** Runs an action when a machine passes a site for the nth time from now on. */
+    public void trigger(int machine, String site, long nth, Runnable action) {
+        sitesOf(machine).pendingAt(site).add(nth, action);
+    }
+
+    /** Returns the switches that have happened, in order, or nothing if there were too many. */
+    public Optional<List<Switch>> switches() {
+        return recorded.size() > RECORDED_MAX ? Optional.empty() : Optional.of(Collections.unmodifiableList(recorded));
+    }
+
+    /** Returns the sites that each machine has passed so far, in the order in which it first reached them. */
+    public List<SiteCoverage> coverage() {
+        return machines.values().stream()
+                .flatMap(sites -> sites.reached().stream())
+                .filter(site -> site.passes > 0)
+                .map(site -> new SiteCoverage(site.machine, site.name, site.use, site.code.called(), site.passes, site.firstNanos, site.isOwn))
+                .toList();
+    }
+
+    // Threads.
+
+    public MachineSites sitesOf(int machine) {
+        return machines.computeIfAbsent(machine, id -> new MachineSites(this, id));
+    }
+
+    /**
+     * Declares a main class or test class. Classes whose names have the same first two parts get more holds than libraries. Unlike the location
+     * of a class file, its name is the same for every build tool, so a seed replays everywhere.
+     */
+    public void declareOwn(String className) {
+        int first = className.indexOf('.');
+        int second = className.indexOf('.', first + 1);
+        ownPackages.add(className.substring(0, 1 + (second < 0 ? first : second)));
+    }
+
+    long now() {
+        return world.now();
+    }
+
+    boolean isOwn(String className) {
+        for (String prefix : ownPackages) {
+            if (prefix.isEmpty() ? className.indexOf('.') < 0 : className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Counts a pass. Returns whether a planned switch or an armed fault may be waiting at the site. */
+    public boolean count(Site site, SiteCoverage.Use use) {
+        site.passes++;
+        if (use != SiteCoverage.Use.MEMORY) {
+            site.use = use;
+        }
+        return site.pending != null;
+    }
+
+    /** Starts the faults that were waiting for the pass that has just been counted. Returns whether there was one. */
+    public boolean fireTriggers(Site site) {
+        return site.pending != null && site.pending.fire();
+    }
+
+    /** Returns the duration of the planned hold for the pass that has just been counted, or {@link #NO_HOLD}. */
+    public long plannedHold(Site site) {
+        return site.pending == null ? NO_HOLD : site.pending.holds.getOrDefault(site.passes, NO_HOLD);
+    }
+
+    /**
+     * Returns the duration of a generated hold for the pass that has just been counted, or {@link #NO_HOLD}.
+     *
+     * @param start the site at which the thread was started
+     * @param thread the thread's number in its process
+     */
+    public long generatedHold(Site site, Site previous, Site start, int thread) {
+        HoldGenerator holds = generator();
+        return holds == null ? NO_HOLD : holds.holdAt(site, previous, start, thread);
+    }
+
+    /** Records a hold or a preemption at the pass that has just been counted. */
+    public void recordHold(Site site, long nanos) {
+        record(site, site.passes, nanos);
+    }
+
+    /** Counts a wait, and returns whether it ends spuriously. */
+    public boolean wakesUpAt(Site site) {
+        site.waits++;
+        HoldGenerator holds = generator();
+        boolean wakesUp = (site.pending != null && site.pending.wakeUps.contains(site.waits))
+                || (holds != null && holds.wakesUpAt(site));
+        if (wakesUp) {
+            record(site, site.waits, Switch.WAKE_UP);
+        }
+        return wakesUp;
+    }
+
+    private void record(Site site, long nth, long nanos) {
+        if (recorded.size() <= RECORDED_MAX) {
+            recorded.add(new Switch(site.machine, site.name, nth, nanos));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.ariadne.sim.schedule;
+
+import java.util.Locale;
+import java.util.Map;
+
+/** The source of a run's thread switches. A plan stores it in a knob. */
+public enum Scheduling {
+    /** Random preemptions at the original, smaller set of switch points. Plans without the knob use it, so its behaviour must never change. */
+    LEGACY,
+    /** Random preemptions, holds and spurious wake-ups from the seed. */
+    RANDOM,
+    /** Only the holds and spurious wake-ups that the plan lists. */
+    PLANNED;
+
+    public static final String KNOB = "scheduling";
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** @throws IllegalArgumentException if the knob has an unknown value */
+    public static Scheduling of(Map<String, String> knobs) {
+        String label = knobs.getOrDefault(KNOB, LEGACY.label());
+        for (Scheduling scheduling : values()) {
+            if (scheduling.label().equals(label)) {
+                return scheduling;
+            }
+        }
+        throw new IllegalArgumentException(
+                "The knob scheduling must be random, planned or legacy, but is '" + label + "'.");
+    }
+}

@@ -1,0 +1,63 @@
+package dev.ariadne.sim.schedule;
+
+import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.world.Mixer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The state of one code site on one machine. */
+public final class Site {
+    final int machine;
+    final CodeSite code;
+    final String name;
+    final boolean isOwn;
+    final long firstNanos;
+
+    /** A hash of the name, which is the same in every JVM. */
+    final long key;
+
+    SiteCoverage.Use use = SiteCoverage.Use.MEMORY;
+    long passes;
+    long waits;
+
+    /** The switches and triggers that wait for this site, or null if there are none. */
+    @Nullable
+    Pending pending;
+
+    // The state of the HoldGenerator.
+
+    /** Has one bit for each context in which a thread has passed this site. */
+    long contexts;
+
+    long passesUntilChoice;
+
+    /** The generated holds that apply to further passes. */
+    List<HoldGenerator.Rule> rules = List.of();
+
+    Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
+        this.name = name;
+        this.firstNanos = firstNanos;
+        this.machine = machine;
+        this.code = code;
+        this.isOwn = isOwn;
+        key = Mixer.mix(name.hashCode());
+    }
+
+    public CodeSite code() {
+        return code;
+    }
+
+    public boolean isOwn() {
+        return isOwn;
+    }
+
+    public long passes() {
+        return passes;
+    }
+
+    void add(HoldGenerator.Rule rule) {
+        rules = new ArrayList<>(rules);
+        rules.add(rule);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.ariadne.sim.schedule;
+
+/**
+ * How often a machine has passed a code site, over all incarnations of its process.
+ *
+ * @param site the name that plans use for the site
+ * @param called the name of the JDK method that the site calls, such as {@code force}, or an empty string
+ * @param firstNanos the simulated time of the first pass
+ * @param isOwn whether the site is in the same top-level package as a main class or test of the run
+ */
+public record SiteCoverage(int machine, String site, Use use, String called, long passes, long firstNanos, boolean isOwn) {
+    /** What a thread does at a site. */
+    public enum Use {
+        MEMORY,
+        RECEIVE,
+        SEND,
+        DISK,
+    }
+}

@@ -1,0 +1,162 @@
+package dev.ariadne.sim.thread;
+
+import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.hook.ProgramLoaders;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Site;
+import dev.ariadne.sim.schedule.SiteCoverage.Use;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the run's {@link Schedule} to one thread as it passes code sites. All methods run on that thread, except {@link #startedBy}. */
+final class SitePasses {
+    /** A thread that reads volatile fields this often and passes no other site is waiting for another thread. */
+    private static final int VOLATILE_READS_MAX = 8_192;
+
+    /** One helper method often writes all kinds of files, so the first passes of a disk site are also counted by their callers. */
+    private static final int PASSES_WITH_CALLERS = 100;
+
+    private static final int CALLERS = 6;
+
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    private final SimThread thread;
+    private final Threads threads;
+    private final Schedule schedule;
+
+    private @Nullable Site start;
+    private @Nullable Site previous;
+    private int volatileReads;
+    private boolean wakesUp;
+
+    SitePasses(SimThread thread) {
+        this.thread = thread;
+        threads = thread.threads;
+        schedule = threads.schedule;
+    }
+
+    /** Must be called on the parent thread. */
+    void startedBy(SitePasses parent) {
+        start = parent.current();
+    }
+
+    private Site current() {
+        Site site = threads.sites.find(thread.site);
+        return site != null && threads.isEntryKnown ? site : SimThread.simulate(this::firstVisit);
+    }
+
+    private Site firstVisit() {
+        if (!threads.isEntryKnown) {
+            declareEntryClass();
+        }
+        Site site = threads.sites.find(thread.site);
+        return site == null ? threads.sites.add(thread.site) : site;
+    }
+
+    /** Finds the outermost class of the program on the stack. It is the main class or the test. */
+    private void declareEntryClass() {
+        WALKER.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                        .takeWhile(type -> type != Thread.class)
+                        .filter(SitePasses::isOfProgram)
+                        .reduce((inner, outer) -> outer))
+                .ifPresent(entry -> {
+                    schedule.declareOwn(entry.getName());
+                    threads.isEntryKnown = true;
+                });
+    }
+
+    /** Passes a switch point, at which the thread may be held or preempted. */
+    void point(Use use) {
+        Site site = current();
+        Site before = previous == null ? site : previous;
+        previous = site;
+        long nanos = Schedule.NO_HOLD;
+        boolean startsFault = false;
+        if (schedule.count(site, use)) {
+            nanos = schedule.plannedHold(site);
+            startsFault = SimThread.simulate(() -> schedule.fireTriggers(site));
+        }
+        // A thread that is alone has nobody to race with.
+        if (nanos == Schedule.NO_HOLD && threads.areSeveral()) {
+            nanos = schedule.generatedHold(site, before, start == null ? site : start, thread.number());
+        }
+        if (nanos == Schedule.NO_HOLD && threads.preempts(site.isOwn())) {
+            nanos = 0;
+        }
+        if (nanos != Schedule.NO_HOLD) {
+            hold(site, before, nanos);
+        } else if (threads.switches != null) {
+            threads.switches.passed(thread, site);
+        }
+        if (startsFault) {
+            thread.holdFor(1); // the fault begins in an event of its own
+        }
+        letTimePassIfSpinning(site);
+    }
+
+    private void hold(Site site, Site before, long nanos) {
+        schedule.recordHold(site, nanos);
+        SwitchRecorder recorder = threads.switches;
+        if (recorder != null) {
+            recorder.held(thread, site, before, nanos);
+        }
+        if (nanos == 0) {
+            thread.yieldNow();
+        } else {
+            thread.holdFor(nanos);
+        }
+        if (recorder != null) {
+            recorder.resumed(thread, site);
+        }
+    }
+
+    private void letTimePassIfSpinning(Site site) {
+        if (site.code().kind() != CodeSite.Kind.VOLATILE_READ) {
+            volatileReads = 0;
+        } else if (thread.hasExtraPoints && ++volatileReads > VOLATILE_READS_MAX) {
+            volatileReads = 0;
+            thread.turns();
+        }
+    }
+
+    /** Passes the site of a disk call. The thread is not held, because the file system may be in the middle of an operation. */
+    void diskCall() {
+        Site site = current();
+        passDiskSite(site);
+        if (thread.hasExtraPoints && site.passes() <= PASSES_WITH_CALLERS) {
+            passDiskSite(SimThread.simulate(() -> threads.sites.withCallers(site, callers())));
+        }
+    }
+
+    private void passDiskSite(Site site) {
+        if (schedule.count(site, Use.DISK)) {
+            SimThread.simulate(() -> schedule.fireTriggers(site));
+        }
+    }
+
+    /** Hashes the innermost frames of the program that have source lines. */
+    private static int callers() {
+        return WALKER.walk(frames -> frames.takeWhile(frame -> frame.getDeclaringClass() != Thread.class)
+                .filter(frame -> isOfProgram(frame.getDeclaringClass()) && frame.getLineNumber() >= 0)
+                .limit(CALLERS)
+                .mapToInt(frame -> frame.getClassName().hashCode() + frame.getLineNumber())
+                .reduce(0, (hash, frame) -> 31 * hash + frame));
+    }
+
+    private static boolean isOfProgram(Class<?> type) {
+        return ProgramLoaders.owner(type.getClassLoader()) != null;
+    }
+
+    void beforeWait() {
+        Site site = current();
+        wakesUp = schedule.wakesUpAt(site);
+        if (wakesUp && threads.switches != null) {
+            threads.switches.wakesSpuriously(thread, site);
+        }
+    }
+
+    boolean takeSpuriousWakeUp() {
+        boolean result = wakesUp;
+        wakesUp = false;
+        return result;
+    }
+}
