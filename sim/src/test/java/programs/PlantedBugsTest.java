@@ -30,7 +30,7 @@ class PlantedBugsTest {
         "monitors_in_opposite_order, monitors_in_order, waits for the Transfers$Account monitor held by back",
         "locks_in_opposite_order, locks_in_order, waits for the ReentrantLock held by back",
         "wait_in_an_if, wait_in_a_while_and_notify_all, java.lang.IllegalStateException: ",
-        "notify_of_the_wrong_one, wait_in_a_while_and_notify_all, nothing is left to happen",
+        "notify_of_the_wrong_one, wait_in_a_while_and_notify_all, all threads are blocked",
         "look_and_put, put_if_absent, two passengers on one seat",
         "look_at_a_field_and_write_it, look_at_a_field_and_write_it_without_places_to_go_on, two passengers on one seat",
         "order_of_identity_hashes, order_of_a_linked_map, in order",
@@ -54,9 +54,9 @@ class PlantedBugsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "queues | one: nothing is left to happen, and these threads wait for ever: main (1) at programs.Standstill."
+                "queues | one: all threads are blocked, and nothing can wake them: main (1) at programs.Standstill."
                         + "waitForEachOther(Standstill.java:",
-                "initialisers_in_a_circle | one: nothing is left to happen, and these threads wait for ever: main (1) at ",
+                "initialisers_in_a_circle | one: all threads are blocked, and nothing can wake them: main (1) at ",
                 "loop | one, thread main (1) does not give way, at programs.Standstill.turn(Standstill.java:",
                 "exception_with_a_cause | one, thread main (1): java.lang.IllegalStateException: how?, caused by"
                         + " java.lang.IllegalArgumentException: no way"

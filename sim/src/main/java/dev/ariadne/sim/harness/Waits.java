@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits in simulated time, and explains a wait that times out. */
 final class Waits {
-    /** Polling is much cheaper than a check after every event, which must switch to the test's thread. */
+    /** Assertions that fail are too expensive to run after every event. */
     private static final Duration POLL = Duration.ofMillis(10);
 
     private Waits() {}

@@ -131,7 +131,7 @@ final class Failures {
                 .map(thread -> thread + " at " + Stacks.place(thread.thread()))
                 .collect(Collectors.joining(", "));
         return new DeadlockError(
-                machine + ": nothing is left to happen, and these threads wait for ever: " + waiting, threads);
+                machine + ": all threads are blocked, and nothing can wake them: " + waiting, threads);
     }
 
     private void fail(Error failure) {

@@ -15,6 +15,10 @@ final class ProcessControl {
             action.run();
             return;
         }
+        if (world.isEvaluatingElsewhere()) { // the condition of runUntil; the action precedes the next event
+            world.finish(action);
+            return;
+        }
         boolean[] isDone = {false};
         SimThread.simulate(() -> world.schedule(world.now(), () -> {
             action.run();

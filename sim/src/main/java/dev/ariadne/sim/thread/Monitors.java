@@ -2,12 +2,14 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.HashHooks;
+import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.world.Draws;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
@@ -22,15 +24,21 @@ public final class Monitors {
     /** Whether threads of several processes may use these monitors. */
     private final boolean areShared;
 
-    /** An identity hash table with linear probing. Its size is a power of two. */
-    private @Nullable Monitor[] table = new @Nullable Monitor[64];
+    /**
+     * The objects of the monitors, which are searched linearly. Assigning identity hashes would make the program's own hashes depend on which
+     * objects the JDK's caches happen to lock. The list is short, since it has only monitors that are held or awaited.
+     */
+    private @Nullable Object[] objects = {};
+
+    /** The monitor of each object. The entries from {@link #size} on are unused, and are kept to avoid allocations. */
+    private Monitor[] table = {};
 
     private int size;
     private long acquisitions;
 
     private final class Monitor {
-        final Object object;
-        final int hash;
+        /** The position in the table. */
+        int index;
 
         @Nullable
         SimThread owner;
@@ -50,9 +58,12 @@ public final class Monitors {
         /** The threads that wait to be notified. */
         final List<SimThread> waiting = new ArrayList<>(0);
 
-        Monitor(Object object, int hash) {
-            this.object = object;
-            this.hash = hash;
+        Monitor(int index) {
+            this.index = index;
+        }
+
+        Object object() {
+            return Objects.requireNonNull(objects[index]);
         }
 
         boolean isUnused() {
@@ -87,12 +98,13 @@ public final class Monitors {
 
     private void acquire(SimThread thread, Monitor wanted, int times) {
         Monitor monitor = wanted;
+        Object object = wanted.object();
         while (monitor.owner != null) {
             queue(thread, monitor);
             waitFor(thread, Long.MAX_VALUE, false);
             unqueue(thread);
             // An unused monitor may have been removed in the meantime, so look it up again.
-            monitor = monitor(wanted.object);
+            monitor = monitor(object);
         }
         monitor.owner = thread;
         monitor.entered = times;
@@ -151,12 +163,11 @@ public final class Monitors {
     @Nullable
     Object taken(SimThread thread, int hash, String className) {
         for (Monitor monitor : table) {
-            if (monitor != null
-                    && monitor.owner != null
+            if (monitor.owner != null
                     && monitor.owner != thread
-                    && monitor.object.getClass().getName().equals(className)
-                    && HashHooks.existingHash(monitor.object) == hash) {
-                return monitor.object;
+                    && monitor.object().getClass().getName().equals(className)
+                    && HashHooks.existingHash(monitor.object()) == hash) {
+                return monitor.object();
             }
         }
         return null;
@@ -202,15 +213,15 @@ public final class Monitors {
 
     /** Returns the object whose monitor a thread waits to enter, or null. */
     static @Nullable Object wantedBy(SimThread thread) {
-        return thread.waitsFor instanceof Monitor monitor ? monitor.object : null;
+        return thread.waitsFor instanceof Monitor monitor ? monitor.object() : null;
     }
 
     /** Returns a new list of the objects whose monitors a thread holds, outermost first. */
     List<Object> heldBy(SimThread thread) {
         TreeMap<Long, Object> held = new TreeMap<>();
         for (Monitor monitor : table) {
-            if (monitor != null && monitor.owner == thread) {
-                held.put(monitor.acquisition, monitor.object);
+            if (monitor.owner == thread) {
+                held.put(monitor.acquisition, monitor.object());
             }
         }
         return new ArrayList<>(held.values());
@@ -236,8 +247,9 @@ public final class Monitors {
         if (monitor == null || monitor.owner != thread) {
             return 0;
         }
+        int entered = monitor.entered;
         release(monitor);
-        return monitor.entered;
+        return entered;
     }
 
     /** Enters a monitor again and restores its hold count. */
@@ -321,7 +333,7 @@ public final class Monitors {
     /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
     static @Nullable Holding holding(SimThread thread) {
         if (thread.waitsFor instanceof Monitor monitor && monitor.owner != null) {
-            Object object = monitor.object;
+            Object object = monitor.object();
             String name = object instanceof Class<?> type ? shortName(type) + ".class" : shortName(object.getClass());
             return new Holding(name + " monitor", monitor.owner, monitor.stack);
         }
@@ -338,7 +350,7 @@ public final class Monitors {
     }
 
     private static String shortName(Class<?> type) {
-        return type.getName().substring(type.getName().lastIndexOf('.') + 1);
+        return Names.withoutAliases(type.getName().substring(type.getName().lastIndexOf('.') + 1));
     }
 
     private static @Nullable Thread lockOwner(AbstractOwnableSynchronizer lock) {
@@ -361,61 +373,44 @@ public final class Monitors {
 
     // The table.
 
-    /**
-     * Returns where the search for an object begins. This is not the identity hash, because assigning one would make the program's own hashes
-     * depend on which objects the JDK's caches happen to lock. The table is small, since it has only monitors that are held or awaited.
-     */
-    private static int hash(Object object) {
-        return object.getClass().getName().hashCode();
-    }
-
+    /** Searches from the end, because a thread usually leaves the monitor that was added last. */
     private @Nullable Monitor find(Object object) {
-        int hash = hash(object);
-        for (int at = hash & (table.length - 1); ; at = (at + 1) & (table.length - 1)) {
-            Monitor monitor = table[at];
-            if (monitor == null || monitor.object == object) {
-                return monitor;
+        @Nullable Object[] all = objects;
+        for (int at = size - 1; at >= 0; at--) {
+            if (all[at] == object) {
+                return table[at];
             }
         }
+        return null;
     }
 
     private Monitor monitor(Object object) {
-        Monitor found = find(object);
+        Monitor found = find(Objects.requireNonNull(object));
         if (found != null) {
             return found;
         }
-        if (++size * 2 > table.length) {
-            @Nullable Monitor[] old = table;
-            table = new @Nullable Monitor[2 * old.length];
-            Arrays.stream(old).filter(monitor -> monitor != null).forEach(this::put);
-        }
-        Monitor monitor = new Monitor(object, hash(object));
-        put(monitor);
-        return monitor;
-    }
-
-    private void put(@Nullable Monitor monitor) {
-        if (monitor != null) {
-            int at = monitor.hash & (table.length - 1);
-            while (table[at] != null) {
-                at = (at + 1) & (table.length - 1);
+        if (size == table.length) {
+            objects = Arrays.copyOf(objects, 2 * size + 8);
+            table = Arrays.copyOf(table, objects.length);
+            for (int at = size; at < table.length; at++) {
+                table[at] = new Monitor(at);
             }
-            table[at] = monitor;
         }
+        objects[size] = object;
+        return table[size++];
     }
 
-    /** Removes a monitor, and moves the entries after it so that probing still finds them. */
+    /** Removes an unused monitor by exchanging it with the last one. */
     private void remove(Monitor monitor) {
-        size--;
-        int at = monitor.hash & (table.length - 1);
-        while (table[at] != monitor) {
-            at = (at + 1) & (table.length - 1);
+        Monitor last = table[--size];
+        if (last != monitor) {
+            last.index = monitor.index;
+            table[last.index] = last;
+            objects[last.index] = objects[size];
+            monitor.index = size;
+            table[size] = monitor;
         }
-        table[at] = null;
-        for (int next = (at + 1) & (table.length - 1); table[next] != null; next = (next + 1) & (table.length - 1)) {
-            Monitor moved = table[next];
-            table[next] = null;
-            put(moved);
-        }
+        objects[size] = null;
+        monitor.stack = null;
     }
 }

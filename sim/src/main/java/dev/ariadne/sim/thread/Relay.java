@@ -1,8 +1,12 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.hook.DriverContext;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.World;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,12 @@ public final class Relay {
 
     /** Whether a thread that has yielded is running the world's events. */
     private volatile boolean isMoved;
+
+    /** The thread that runs the world's events while {@link #isMoved} is set. */
+    private @Nullable SimThread moved;
+
+    private final BooleanSupplier isBreak = () -> isOpen;
+    private final Predicate<BooleanSupplier> asDriver = this::evaluateAsDriver;
 
     /** Set by {@link #recall}: the next thread that yields returns control to the driver. */
     private volatile boolean isRecalled;
@@ -90,10 +100,17 @@ public final class Relay {
         isMoved = true;
         try {
             close();
-            return world.runOn(() -> isOpen) ? running : null;
+            moved = thread;
+            return world.runOn(isBreak, asDriver) ? running : null;
         } finally {
+            moved = null;
             isMoved = false;
         }
+    }
+
+    private boolean evaluateAsDriver(BooleanSupplier condition) {
+        SimThread thread = Objects.requireNonNull(moved);
+        return DriverContext.evaluate(condition, thread, Objects.requireNonNull(first(thread).driver));
     }
 
     /** Returns the thread on which the driver waits. */

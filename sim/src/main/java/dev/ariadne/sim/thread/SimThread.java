@@ -67,7 +67,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     private final @Nullable Object continuation;
 
     /** The real thread that drives the world while this one runs. */
-    private @Nullable Thread driver;
+    @Nullable
+    Thread driver;
 
     private State state = State.READY;
     private boolean begun;

@@ -2,9 +2,12 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +48,16 @@ public final class World {
     private long deadline;
     private long stepsMax;
 
-    /** The run's stop condition; null if the condition must be evaluated on the driver thread. */
+    /** The run's stop condition; null before the first run. */
     private @Nullable BooleanSupplier isOver;
+
+    /** Whether another thread must imitate the driver while it evaluates the condition. */
+    private boolean needsDriverContext;
+
+    /** The value of the condition after the last event, if another thread has evaluated it. A condition may have side effects. */
+    private @Nullable Boolean verdict;
+
+    private boolean isEvaluating;
 
     /** Set from the time another thread runs events until the driver has completed the work left for it. */
     private boolean hasMoved;
@@ -166,25 +177,28 @@ public final class World {
      * condition is evaluated before the first event and after each event.
      */
     public Stop runUntil(BooleanSupplier condition, long deadline, long maxSteps) {
-        isOver = null;
+        needsDriverContext = true;
         return run(condition, deadline, maxSteps);
     }
 
     /**
-     * Like {@link #runUntil}, but any thread may evaluate the condition, so other threads can {@linkplain #runOn run
-     * events}.
+     * Like {@link #runUntil}, for a condition that does not depend on the state of the thread that evaluates it.
      */
     public Stop runAnywhereUntil(BooleanSupplier condition, long deadline, long maxSteps) {
-        isOver = condition;
+        needsDriverContext = false;
         return run(condition, deadline, maxSteps);
     }
 
     private Stop run(BooleanSupplier condition, long until, long maxSteps) {
         checkArgument(until >= now, "deadline %s lies before now, %s", until, now);
+        isOver = condition;
+        verdict = null;
         deadline = until;
         stepsMax = maxSteps > Long.MAX_VALUE - steps ? Long.MAX_VALUE : steps + maxSteps;
         while (true) {
-            if (condition.getAsBoolean()) {
+            Boolean known = verdict;
+            verdict = null;
+            if (known == null ? condition.getAsBoolean() : known) {
                 return Stop.CONDITION;
             }
             dropCancelled();
@@ -233,12 +247,18 @@ public final class World {
      * @return whether {@code isBreak} stopped the loop; if not, the driver must resume
      */
     public boolean runOn(BooleanSupplier isBreak) {
+        return runOn(isBreak, BooleanSupplier::getAsBoolean);
+    }
+
+    /** @param asDriver evaluates the run's condition as the driver would */
+    @Internal
+    public boolean runOn(BooleanSupplier isBreak, Predicate<BooleanSupplier> asDriver) {
         hasMoved = true;
         isEventOver = false;
         isMoved = true;
         try {
             steps++;
-            while (hasMovableEvent()) {
+            while (hasMovableEvent() && !mustStop(asDriver)) {
                 now = queue.firstTime();
                 queue.removeFirst().run();
                 if (rest != null || isBreak.getAsBoolean()) {
@@ -247,14 +267,18 @@ public final class World {
                 steps++;
             }
             isEventOver = true;
-        } catch (RuntimeException | Error e) {
-            rest = () -> {
-                throw e;
-            };
+        } catch (Throwable e) {
+            rest = () -> rethrow(e);
         } finally {
             isMoved = false;
         }
         return false;
+    }
+
+    /** A condition that is written in another JVM language can throw checked exceptions. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> void rethrow(Throwable thrown) throws E {
+        throw (E) thrown;
     }
 
     private boolean hasMovableEvent() {
@@ -262,15 +286,44 @@ public final class World {
         return steps < stepsMax
                 && queue.firstTime() <= deadline
                 && queue.first() instanceof MovableEvent event
-                && event.canMove()
-                && isOver != null
-                && !isOver.getAsBoolean();
+                && event.canMove();
+    }
+
+    private boolean mustStop(Predicate<BooleanSupplier> asDriver) {
+        BooleanSupplier condition = Objects.requireNonNull(isOver);
+        if (!needsDriverContext) {
+            return condition.getAsBoolean();
+        }
+        boolean holds;
+        isEvaluating = true;
+        try {
+            holds = asDriver.test(condition);
+        } finally {
+            isEvaluating = false;
+        }
+        // The condition may have scheduled or cancelled events.
+        if (holds || rest != null || !hasMovableEvent()) {
+            verdict = holds;
+        }
+        return verdict != null;
+    }
+
+    /** Returns whether a thread other than the driver is evaluating the condition. It can leave work to the driver with {@link #finish}. */
+    @Internal
+    public boolean isEvaluatingElsewhere() {
+        return isEvaluating;
     }
 
     /** Runs the final part of an event on the driver thread. */
     public void finish(Runnable last) {
         if (isMoved) {
-            rest = last;
+            Runnable earlier = rest;
+            rest = earlier == null
+                    ? last
+                    : () -> {
+                        earlier.run();
+                        last.run();
+                    };
         } else {
             last.run();
         }

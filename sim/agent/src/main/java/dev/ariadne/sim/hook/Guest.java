@@ -33,6 +33,9 @@ public abstract class Guest {
     @Nullable
     Object collection;
 
+    /** Set while this thread evaluates a condition of the test; see {@link DriverContext}. */
+    boolean actsAsDriver;
+
     /** The nesting depth of {@link #beginOutside}. The next field saves {@link #inside} at the outermost call. */
     private int outside;
 

@@ -36,7 +36,7 @@ public final class InitHooks {
             Guest guest = Guest.of(Thread.currentThread());
             // Code outside the simulation must not run the program's initializers. The first real use of the class runs
             // them.
-            if (guest == null || !guest.inside) {
+            if (guest == null || !guest.inside || (guest.actsAsDriver && !guest.isOutside())) {
                 program.initialize(type);
             }
         }

@@ -344,7 +344,7 @@ public final class ThreadHooks {
     /** Returns and clears the interrupt status of the current thread. */
     public static boolean interrupted() {
         Guest guest = Guest.of(Thread.currentThread());
-        return guest != null && guest.clearInterrupt();
+        return guest != null && !guest.actsAsDriver && guest.clearInterrupt();
     }
 
     public static boolean isCurrentSimulated() {
