@@ -29,6 +29,7 @@ import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
@@ -111,13 +112,27 @@ public final class KvCluster {
     private long sessionsExpired;
 
     /** Creates a cluster whose nodes are formatted but not yet started. */
+    public KvCluster(Sim sim, Knobs knobs, ClusterListener listener) {
+        this(sim.world(), sim.network(), sim.supervisor(), knobs, listener);
+    }
+
+    /** Creates a cluster with its own network and supervisor, outside a {@link Sim}. */
     public KvCluster(World world, Knobs knobs, ClusterListener listener) {
+        this(world, new SimNetwork(world), knobs, listener);
+    }
+
+    private KvCluster(World world, SimNetwork network, Knobs knobs, ClusterListener listener) {
+        this(world, network, new Supervisor(world, network, new SupervisorListener() {}), knobs, listener);
+    }
+
+    private KvCluster(World world, SimNetwork network, Supervisor supervisor, Knobs knobs, ClusterListener listener) {
         this.world = world;
         this.knobs = knobs;
         this.listener = listener;
-        network = new SimNetwork(world);
+        this.network = network;
         network.describeWith(this::describe);
-        supervisor = new Supervisor(world, network, new Reporter());
+        this.supervisor = supervisor;
+        supervisor.listenWith(new Reporter());
         supervisor.runJobsAt(knobs.get(Knob.JOB_LAG_PERCENT) / 100.0);
         size = (int) (knobs.get(Knob.NODES) + knobs.get(Knob.SPARES));
         nodes().forEach(node -> incarnations.put(node, 1L));

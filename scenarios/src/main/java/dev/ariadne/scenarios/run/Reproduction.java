@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.cluster.Knobs;
-import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.BufferedReader;
@@ -9,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -18,16 +19,9 @@ public final class Reproduction {
 
     /** Returns the command, and the commit for which it is valid. */
     public static String line(Plan plan) {
-        String version = plan.knobs().get("version");
-        return line(plan.scenario() + (version == null ? "" : " --version " + version) + known(plan) + " --seed "
-                + plan.seed());
-    }
-
-    /** Returns the shell arguments for the violations that a ZooKeeper run ignores. */
-    private static String known(Plan plan) {
-        return ZooKeeper.known(plan).stream()
-                .map(text -> " --known '" + text.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining());
+        List<String> words = new ArrayList<>(List.of(plan.scenario()));
+        words.addAll(TestedSystem.of(plan.scenario()).options(plan));
+        return line(String.join(" ", words) + " --seed " + plan.seed());
     }
 
     private static String line(String what) {

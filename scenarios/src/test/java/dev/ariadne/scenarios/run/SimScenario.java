@@ -5,6 +5,7 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
+import java.util.List;
 
 /** Adapts a scenario to a simulation, so that JUnit runs its seeds. */
 final class SimScenario {
@@ -13,13 +14,12 @@ final class SimScenario {
     /** Runs the plan for the simulation's seed, and stops at the first violation. */
     static RunReport play(Scenario scenario, Sim sim) {
         Plan plan = scenario.plan(sim.seed());
-        sim.planned(plan);
-        RunReport report = Run.in(sim.world(), plan);
+        sim.planned(plan.withFaults(List.of())); // the run adds the faults that it injects
+        RunReport report = StoreRun.perform(sim, plan, Long.MAX_VALUE).report();
         sim.attach("history.edn", () -> JepsenWriter.print(report.history()));
         Violation violation = report.violation();
         if (violation != null) {
-            String where = violation.node() == 0 ? "" : "node " + violation.node() + "  ";
-            sim.always(violation.oracle(), false, () -> where + violation.what());
+            sim.always(violation.oracle(), false, violation::detail);
         }
         return report;
     }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.process;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 public final class Supervisor {
     final World world;
     final SimNetwork network;
-    private final SupervisorListener listener;
+    private SupervisorListener listener;
     private final TreeMap<Integer, SimProcess> processes = new TreeMap<>();
     private double jobsRunAt;
 
@@ -34,6 +35,12 @@ public final class Supervisor {
         this.world = world;
         this.network = network;
         this.listener = listener;
+    }
+
+    /** Replaces the listener, for a simulation that decides by itself which failures of its processes are violations. */
+    @Internal
+    public void listenWith(SupervisorListener replacement) {
+        listener = replacement;
     }
 
     /** Sets the policy for buggify points. No point fires until this method is called. */

@@ -148,7 +148,7 @@ public final class FuzzCommand implements Callable<Integer> {
                     hashes,
                     reports.stream().map(r -> r.plan().seed() + " " + r.hash()).toList());
         }
-        BatchReport batch = new BatchReport(chosen);
+        ScenarioStatistics batch = new ScenarioStatistics(chosen);
         reports.forEach(batch::add);
         if (stats) {
             batch.printStats(out);

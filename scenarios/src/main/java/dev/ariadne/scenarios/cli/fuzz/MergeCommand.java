@@ -93,7 +93,7 @@ public final class MergeCommand implements Callable<Integer> {
     private boolean report(List<ShardResult> shards) {
         PrintWriter out = spec.commandLine().getOut();
         List<String> names = shards.get(0).batch();
-        BatchReport batch = new BatchReport(ScenarioChoice.named(names.get(1)));
+        ScenarioStatistics batch = new ScenarioStatistics(ScenarioChoice.named(names.get(1)));
         shards.forEach(shard -> shard.totals().forEach(batch::add));
         List<String> failures =
                 shards.stream().flatMap(shard -> shard.failures().stream()).toList();

@@ -23,7 +23,7 @@ import java.util.List;
  * @param runs the number of seeds that the shard has run; fewer than its share if it was stopped
  * @param hash a hash of the hashes of all its runs
  * @param failures the printed failures, in order of seeds
- * @param totals the lines of its {@link BatchReport}
+ * @param totals the lines of its {@link ScenarioStatistics}
  */
 record ShardResult(
         List<String> batch,
@@ -40,7 +40,7 @@ record ShardResult(
     }
 
     static ShardResult of(
-            List<String> batch, Shard shard, double seconds, List<RunReport> reports, BatchReport totals) {
+            List<String> batch, Shard shard, double seconds, List<RunReport> reports, ScenarioStatistics totals) {
         String hashes = String.join("\n", reports.stream().map(RunReport::hash).toList());
         return new ShardResult(
                 batch,

@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.cli.support;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.run.UsageException;
-import dev.ariadne.scenarios.zookeeper.Release;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
@@ -42,33 +42,29 @@ public final class ScenarioChoice {
      * @throws UsageException if the scenario is unknown or its libraries are unavailable
      */
     public PlanSource find(String name) {
-        if (!name.equals(ZooKeeper.NAME)) {
-            Arguments.require(version == null, "--version applies only to the scenario " + ZooKeeper.NAME);
-            Arguments.require(known.isEmpty(), "--known applies only to the scenario " + ZooKeeper.NAME);
-            return Arguments.scenario(name);
-        }
-        return fetched(version == null ? ZooKeeper.USUAL_VERSION : version, known);
+        PlanSource scenario = scenario(name, version, known);
+        prepare(scenario.plan(1));
+        return scenario;
     }
 
     /** Finds a scenario without downloading anything, for reports about runs that happened elsewhere. */
-    public static PlanSource named(String name) {
-        return name.startsWith(ZooKeeper.NAME) ? new ZooKeeper(ZooKeeper.USUAL_VERSION) : Arguments.scenario(name);
+    public static PlanSource named(String words) {
+        return scenario(words.split(" ", 2)[0], null, List.of());
     }
 
-    /** Downloads the libraries that a saved plan needs. */
-    public static Plan prepare(Plan plan) {
-        String needed = plan.knobs().get("version");
-        if (plan.scenario().equals(ZooKeeper.NAME) && needed != null) {
-            fetched(needed, List.of());
-        }
-        return plan;
-    }
-
-    private static ZooKeeper fetched(String version, List<String> known) {
+    private static PlanSource scenario(String name, @Nullable String version, List<String> known) {
         try {
-            ZooKeeper chosen = new ZooKeeper(version, known);
-            Release.of(version);
-            return chosen;
+            return TestedSystem.of(name).scenario(name, version, known);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Downloads the libraries that a plan needs, and returns the plan. */
+    public static Plan prepare(Plan plan) {
+        try {
+            TestedSystem.of(plan.scenario()).prepare(plan);
+            return plan;
         } catch (IOException | IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }

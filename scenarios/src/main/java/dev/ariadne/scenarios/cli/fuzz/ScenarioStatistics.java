@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The combined results of many runs of a scenario, including whether the runs exercised anything. */
-final class BatchReport {
+final class ScenarioStatistics {
     private final PlanSource scenario;
     private final Counts counts = new Counts();
 
@@ -31,7 +31,7 @@ final class BatchReport {
     private long changedLeaders;
     private long undecided;
 
-    BatchReport(PlanSource scenario) {
+    ScenarioStatistics(PlanSource scenario) {
         this.scenario = scenario;
         scenario.situations().forEach(situation -> situations.put(situation, 0L));
     }

@@ -1,0 +1,305 @@
+package dev.ariadne.scenarios.run;
+
+import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.Limits;
+import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.search.OnlineChecker;
+import dev.ariadne.checker.search.Verdict;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.scenarios.oracle.Oracles;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.workload.Workload;
+import dev.ariadne.sim.check.Buggify;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultAtlas;
+import dev.ariadne.sim.nemesis.Nemesis;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.network.NetworkCounters;
+import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.World;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a plan for the key-value store. It checks safety under faults, then {@link Liveness} while and after the faults
+ * end, and finally the recorded history. The history is also checked continuously, so a run ends at the event that
+ * makes it non-linearizable.
+ */
+final class StoreRun {
+    /** A run with more events than this is treated as non-terminating. */
+    private static final long STEPS_MAX = 20_000_000;
+
+    private static final long CHECKER_STEPS_MAX = 2_000_000;
+
+    /**
+     * Indeterminate operations make this search expensive, because each may have changed the contents of any later
+     * page.
+     */
+    private static final long TOGETHER_STEPS_MAX = 50_000;
+
+    /** The number of times in a run that the initial state of a successor cluster is checked. */
+    private static final int SUCCESSORS = 4;
+
+    private final Sim sim;
+    private final Plan plan;
+    private final Knobs knobs;
+    private final World world;
+    private final Counts counts = new Counts();
+    private final KvCluster cluster;
+    private final ClusterGenerations generations;
+    private final OnlineChecker checker = new OnlineChecker(Models.keyValue(), CHECKER_STEPS_MAX);
+    private final OnlineChecker together = new OnlineChecker(Models.joinedKeyValue(), TOGETHER_STEPS_MAX);
+    private final Workload workload;
+    private final Buggify buggify;
+    private final Nemesis nemesis;
+
+    /** The time at which the run is abandoned. */
+    private final long abandonAt;
+
+    private StoreRun(Sim sim, Plan plan, long abandonAt) {
+        this.sim = sim;
+        this.plan = plan;
+        this.abandonAt = abandonAt;
+        knobs = Knobs.fromText(plan.knobs());
+        world = sim.world();
+        Oracles first = new Oracles(knobs, this::diskFails, counts);
+        cluster = new KvCluster(sim, knobs, first);
+        first.watch(cluster);
+        generations = new ClusterGenerations(cluster, first, this::workload);
+        workload = new Workload(
+                cluster,
+                knobs,
+                checker,
+                together,
+                what -> oracles().report("Reply", 0, what),
+                this::canSpare,
+                generations);
+        buggify = knobs.get(Knob.BUGGIFY) == 1 ? sim.buggify() : Buggify.off();
+        cluster.supervisor().buggify(buggify);
+        nemesis = sim.nemesis();
+        nemesis.resolveWith(word -> word.equals(KvCluster.LEADER) ? oracles().leader() : OptionalInt.empty());
+        if (knobs.get(Knob.SAFETY_ONLY) == 0) {
+            nemesis.guardWith(new FaultAtlas(cluster.supervisor(), this::voterGroups));
+        }
+    }
+
+    private Workload workload() {
+        return workload;
+    }
+
+    /** Returns the oracles of the current cluster. */
+    private Oracles oracles() {
+        return generations.oracles();
+    }
+
+    /**
+     * Runs a plan in a new simulation of its seed. If the simulation replays a plan, that plan's faults are used instead.
+     *
+     * @param until the simulated time at which the run throws {@link Abandoned}, unless it has found a violation
+     * @throws IllegalArgumentException with the reason, if the plan is invalid
+     */
+    static StoreRun perform(Sim sim, Plan plan, long until) {
+        StoreRun run = new StoreRun(sim, plan, until);
+        run.perform();
+        return run;
+    }
+
+    /** Aborts a run that did not fail soon enough. */
+    static final class Abandoned extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Abandoned() {
+            super("the run was abandoned", null, false, false);
+        }
+    }
+
+    /** Returns the first violation, or null. */
+    @Nullable
+    Violation violation() {
+        return oracles().violation();
+    }
+
+    RunReport report() {
+        return new RunReport(
+                plan.withFaults(faults()),
+                world.trace().hashText(),
+                violation(),
+                counts,
+                situations(),
+                nemesis.effects(),
+                workload.historyOfAllKeys());
+    }
+
+    private List<TimedFault> faults() {
+        return sim.plan().faults();
+    }
+
+    /** Returns the situations that the run reached, and the rare code paths that it took. */
+    private SortedMap<String, Long> situations() {
+        SortedMap<String, Long> all = oracles().situations();
+        if (knobs.get(Knob.BUGGIFY) == 1) {
+            buggify.fired().forEach((point, times) -> all.put("buggify " + point, times));
+        }
+        return all;
+    }
+
+    private void perform() {
+        sim.faults(plan.faults());
+        workload.schedule(plan.operations());
+        cluster.startAll();
+        if (plan.scenario().equals(Scenario.OPERATORS.text())) {
+            scheduleSuccessors();
+        }
+        until(() -> false, knobs.nanos(Knob.DURATION_MILLIS));
+        counts.add(Count.DONE_UNDER_FAULTS, workload.done());
+        buggify.stop(world.now());
+        if (oracles().violation() == null && knobs.get(Knob.SAFETY_ONLY) == 0) {
+            new Liveness(cluster, oracles(), workload, nemesis, counts, this::until).check();
+        }
+        if (oracles().violation() == null) {
+            checkHistory();
+        }
+        count();
+        Violation violation = oracles().violation();
+        if (violation != null) {
+            String text = violation.oracle() + ": " + violation.what();
+            world.trace().tell(violation.at(), "violation", violation.node(), violation.node(), text);
+        }
+    }
+
+    /** Schedules random moments at which a backup is taken or a majority is permanently lost. */
+    private void scheduleSuccessors() {
+        Draws draws = Draws.of(plan.seed(), "successors");
+        for (int i = 0; i < SUCCESSORS; i++) {
+            world.schedule(
+                    draws.nextLong(knobs.nanos(Knob.DURATION_MILLIS)),
+                    () -> oracles().checkSuccessors());
+        }
+    }
+
+    /**
+     * Runs until the condition holds, the deadline is reached or a violation occurs. Returns whether the condition
+     * holds.
+     */
+    private boolean until(BooleanSupplier condition, long deadline) {
+        World.Stop stop = world.runUntil(
+                () -> isViolated() || condition.getAsBoolean(),
+                Math.min(deadline, Math.max(abandonAt, world.now())),
+                STEPS_MAX - world.steps());
+        if (world.now() >= abandonAt && oracles().violation() == null) {
+            throw new Abandoned();
+        }
+        if (stop == World.Stop.STEPS) {
+            oracles().report("Termination", 0, "still running after " + STEPS_MAX + " events");
+        }
+        return oracles().violation() == null && condition.getAsBoolean();
+    }
+
+    /** Returns whether there is a violation, including one in the clients' history so far. */
+    private boolean isViolated() {
+        if (oracles().violation() == null && checker.answer() == Answer.NOT_LINEARIZABLE) {
+            checkHistory();
+        }
+        if (oracles().violation() == null && together.answer() == Answer.NOT_LINEARIZABLE) {
+            oracles().report("Linearizability", 0, "no order of all keys explains the pages of ranges");
+        }
+        return oracles().violation() != null;
+    }
+
+    private void checkHistory() {
+        generations.checkAcknowledged();
+        Verdict verdict =
+                LinearizabilityChecker.check(Models.keyValue(), workload.history(), Limits.steps(CHECKER_STEPS_MAX));
+        counts.add(Count.CHECKER_STEPS, verdict.steps());
+        switch (verdict.answer()) {
+            case LINEARIZABLE -> {}
+            case UNKNOWN -> {
+                counts.add(Count.UNDECIDED, 1);
+                if (checker.answer() == Answer.NOT_LINEARIZABLE) {
+                    oracles().report("Linearizability", 0, "no order explains what the clients saw");
+                }
+            }
+            case NOT_LINEARIZABLE ->
+                oracles()
+                        .report(
+                                "Linearizability",
+                                0,
+                                "key " + verdict.key() + ": no order explains the completion at event "
+                                        + verdict.event().getAsInt());
+        }
+    }
+
+    /** Returns whether every relevant voter group keeps a majority without the given node. */
+    private boolean canSpare(int node) {
+        return oracles()
+                .isCore(cluster.nodes().stream()
+                        .filter(other -> other != node && !cluster.isLost(other))
+                        .toList());
+    }
+
+    /** Whether a planned fault of a node's disk may by now have stopped it. */
+    private boolean diskFails(int node) {
+        return faults().stream().anyMatch(timed -> timed.at() <= world.now() && stops(timed.fault()) == node);
+    }
+
+    /** Returns the node that this fault may cause to stop, or zero. */
+    private static int stops(Fault fault) {
+        if (fault instanceof Fault.FailDisk f) {
+            return f.node();
+        } else if (fault instanceof Fault.ShortTransfers f) {
+            return f.node();
+        } else if (fault instanceof Fault.FillDisk f) {
+            return f.node();
+        } else if (fault instanceof Fault.BitRot f) {
+            return f.node();
+        } else if (fault instanceof Fault.MisdirectedWrite f) {
+            return f.node();
+        } else if (fault instanceof Fault.MisdirectedReads f) {
+            return f.node();
+        } else if (fault instanceof Fault.Wipe f) {
+            return f.node();
+        }
+        return 0;
+    }
+
+    /** Corruption must not affect a majority, and must not be combined with an operator's replacement of a machine. */
+    private List<List<Integer>> voterGroups() {
+        return counts.get(Count.MACHINES_REPLACED) == 0
+                ? oracles().voterGroups()
+                : cluster.nodes().stream().map(List::of).toList();
+    }
+
+    private void count() {
+        counts.add(Count.OPERATIONS_DONE, workload.done());
+        counts.add(Count.OPERATIONS_REFUSED, workload.refused());
+        counts.add(Count.OPERATIONS_UNKNOWN, workload.unknown());
+        counts.add(Count.SESSIONS_EXPIRED, cluster.sessionsExpired());
+        counts.add(Count.FAULTS, faults().size());
+        NetworkCounters network = cluster.network().counters();
+        counts.add(Count.MESSAGES_DELIVERED, network.delivered());
+        counts.add(Count.MESSAGES_LOST, network.lost());
+        counts.add(Count.MESSAGES_CUT_OFF, network.cutOff());
+        counts.add(Count.MESSAGES_DUPLICATED, network.duplicated());
+        counts.add(Count.MESSAGES_DAMAGED, cluster.damaged());
+        counts.add(Count.MESSAGES_OF_STRANGERS, cluster.strangers());
+        for (SimProcess process : cluster.supervisor().processes()) {
+            counts.add(Count.DISK_COMPLETIONS, process.disk().completions());
+            counts.add(Count.WRITES_LOST_BY_POWER, process.disk().lostByPower());
+        }
+        counts.add(Count.TIMER_TICKS, cluster.supervisor().timersRung());
+        counts.add(Count.EVENTS, world.steps());
+        counts.add(Count.SIMULATED_MILLIS, world.now() / 1_000_000);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.ariadne.scenarios.run;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Throwables;
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The key-value store as a system under test. */
+final class StoreSystem implements TestedSystem {
+    @Override
+    public boolean hasScenario(String name) {
+        return true;
+    }
+
+    @Override
+    public PlanSource scenario(String name, @Nullable String version, List<String> known) {
+        checkArgument(version == null, "--version applies only to the scenario zookeeper");
+        checkArgument(known.isEmpty(), "--known applies only to the scenario zookeeper");
+        return Scenario.named(name);
+    }
+
+    @Override
+    public RunReport run(Plan plan, Trace trace) {
+        return simulate(plan, trace, Long.MAX_VALUE).report();
+    }
+
+    /** Ignores {@code isOver}, because a run of the store takes only milliseconds. */
+    @Override
+    public @Nullable Violation firstViolation(Plan plan, long until, BooleanSupplier isOver) {
+        try {
+            return simulate(plan, new Trace(), until).violation();
+        } catch (StoreRun.Abandoned e) {
+            return null;
+        }
+    }
+
+    /** Rethrows any exception of the run. The oracles report the store's own failures, so it means an invalid plan or a simulator bug. */
+    private static StoreRun simulate(Plan plan, Trace trace, long until) {
+        List<StoreRun> finished = new ArrayList<>();
+        Sim sim = Sim.play(started -> finished.add(StoreRun.perform(started, plan, until)), plan, Budget.USUAL, trace);
+        Throwable thrown = sim.checks().where();
+        if (thrown != null) {
+            Throwables.throwIfUnchecked(thrown);
+            throw new IllegalStateException(thrown);
+        }
+        return finished.get(0);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.ariadne.scenarios.run;
+
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.harness.PlanRunner;
+import dev.ariadne.sim.nemesis.Plan;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A system that the command line can test, such as the key-value store or ZooKeeper. The commands {@code fuzz}, {@code
+ * replay} and {@code prove} reach a system only through this interface. Its methods throw {@link
+ * IllegalArgumentException} with a one-line reason if a scenario, an option or a plan is invalid.
+ */
+@Internal
+public interface TestedSystem extends PlanRunner<RunReport> {
+    /** Returns the system that a scenario tests. The store gets all unknown names, because its plans may have any name. */
+    static TestedSystem of(String scenario) {
+        return List.of(new ZooKeeperSystem(), new StoreSystem()).stream()
+                .filter(system -> system.hasScenario(scenario))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns whether the scenario tests this system. */
+    boolean hasScenario(String name);
+
+    /**
+     * Returns a scenario's plans, without downloading anything.
+     *
+     * @param version the system's version, or null for the default
+     * @param known texts of the violations that the runs ignore
+     */
+    PlanSource scenario(String name, @Nullable String version, List<String> known);
+
+    /** Downloads the libraries that the plan needs, unless they are cached. */
+    default void prepare(Plan plan) throws IOException {}
+
+    /** Returns the options with which {@code replay} generates the plan again, in addition to its scenario and seed. */
+    default List<String> options(Plan plan) {
+        return List.of();
+    }
+
+    /**
+     * Returns the violation that a plan causes up to a simulated time, or null if there is none.
+     *
+     * @param isOver polled during runs that take seconds; abandons the run when it returns true
+     */
+    @Nullable
+    Violation firstViolation(Plan plan, long until, BooleanSupplier isOver);
+}

@@ -1,0 +1,231 @@
+package dev.ariadne.sim.harness;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.Internal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs numbered runs on several threads, and delivers their results in order on the calling thread. The listener
+ * therefore receives the same results with any number of threads, even if it stops early. If a run throws an exception,
+ * the caller gets that exception in place of the run's result.
+ *
+ * @param <R> the result of a run
+ */
+@Internal
+public final class ParallelRuns<R> {
+    private static final long POLL_MILLIS = 200;
+
+    /** How many runs each thread may be ahead of the first unfinished one. A result stays in memory until it is delivered. */
+    private static final int AHEAD_MAX = 16;
+
+    /** How long a hanging run may take to end after it is interrupted. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private final long count;
+    private final LongFunction<R> run;
+    private final long hangNanos;
+    private final Listener<R> listener;
+    private final List<Worker> workers = new ArrayList<>();
+
+    /** The index of the next run to start. */
+    private final AtomicLong next = new AtomicLong();
+
+    private final Semaphore ahead = new Semaphore(0);
+    private final FairClock clock = new FairClock();
+    private final BlockingQueue<Delivery> finished = new LinkedBlockingQueue<>();
+
+    /** Results that wait for those of earlier runs, by index. */
+    private final Map<Long, Delivery> waiting = new TreeMap<>();
+
+    private long delivered;
+    private boolean isOver;
+
+    /** Receives the results, on the thread that started the runs. */
+    @FunctionalInterface
+    public interface Listener<R> {
+        /** Receives the result of a run. Returns false to discard all later runs. */
+        boolean finished(long index, R result);
+
+        /**
+         * Receives a run that exceeded the time limit. All later runs are discarded.
+         *
+         * @param where has the stack at which the run hung
+         * @param late the result that the run returned after it was interrupted, or null if it did not end
+         */
+        default void hung(long index, Throwable where, @Nullable R late) {
+            throw new IllegalStateException("run " + index + " did not end", where);
+        }
+
+        /** Called several times a second. */
+        default void poll() {}
+    }
+
+    private ParallelRuns(long count, LongFunction<R> run, long hangNanos, Listener<R> listener) {
+        this.count = count;
+        this.run = run;
+        this.hangNanos = hangNanos;
+        this.listener = listener;
+        isOver = count <= 0;
+    }
+
+    /** Performs the runs with the indexes from 0 to {@code count - 1}, and returns their results in that order. */
+    public static <R> List<R> all(int count, IntFunction<R> run, int threads) {
+        List<R> results = new ArrayList<>();
+        run(count, index -> run.apply((int) index), threads, (index, result) -> results.add(result));
+        return results;
+    }
+
+    /** Performs the runs with the indexes from 0 to {@code count - 1}, without a time limit. */
+    public static <R> void run(long count, LongFunction<R> run, int threads, Listener<R> listener) {
+        new ParallelRuns<>(count, run, Long.MAX_VALUE, listener).perform(threads);
+    }
+
+    /**
+     * Performs the runs with the indexes from 0 to {@code count - 1}.
+     *
+     * @param hang the real time after which a run is interrupted; time in which other programs had the processors does not count
+     */
+    public static <R> void run(long count, LongFunction<R> run, int threads, Duration hang, Listener<R> listener) {
+        new ParallelRuns<>(count, run, hang.toNanos(), listener).perform(threads);
+    }
+
+    private void perform(int threads) {
+        checkArgument(threads > 0, "threads must be positive, but is %s", threads);
+        while (workers.size() < Math.min(threads, count)) {
+            workers.add(new Worker());
+        }
+        ahead.release(workers.size() == 1 ? 1 : AHEAD_MAX * workers.size());
+        workers.forEach(Worker::start);
+        try {
+            while (!isOver) {
+                Delivery result = finished.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (result != null) {
+                    waiting.putIfAbsent(result.index(), result);
+                }
+                abandonHanging();
+                deliverWaiting();
+                listener.poll();
+            }
+            startNoMore();
+            awaitSurplusRuns();
+        } catch (InterruptedException e) {
+            startNoMore();
+            workers.forEach(Worker::interrupt);
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the batch was interrupted", e);
+        } finally {
+            startNoMore();
+        }
+    }
+
+    private void startNoMore() {
+        next.set(count);
+        ahead.release(workers.size());
+    }
+
+    /** Waits for runs whose results are not needed. An interrupt could close a jar file that later runs share. */
+    private void awaitSurplusRuns() throws InterruptedException {
+        for (Worker worker : workers) {
+            while (worker.isAlive() && !worker.isAbandoned) {
+                worker.join(POLL_MILLIS);
+                abandonHanging();
+            }
+        }
+    }
+
+    private void deliverWaiting() {
+        while (!isOver && waiting.containsKey(delivered)) {
+            waiting.remove(delivered++).action().run();
+            isOver |= delivered == count;
+            if (!isOver) {
+                ahead.release();
+            }
+        }
+    }
+
+    private void abandonHanging() {
+        clock.update();
+        for (Worker worker : workers) {
+            Task task = worker.task;
+            if (task != null && !worker.isAbandoned && clock.now() - task.begun() > hangNanos) {
+                next.set(count);
+                waiting.put(task.index(), worker.abandon(task.index()));
+            }
+        }
+    }
+
+    private record Task(long index, long begun) {}
+
+    /** The action that reports the end of a run on the calling thread. */
+    private record Delivery(long index, Runnable action) {}
+
+    private final class Worker extends Thread {
+        /** The current run; null between two runs. */
+        private volatile @Nullable Task task;
+
+        private volatile boolean isAbandoned;
+
+        /** The result of a run that ended after it was abandoned. */
+        private volatile @Nullable R late;
+
+        Worker() {
+            super("sim");
+            setDaemon(true);
+        }
+
+        /** Tries to end a hanging run. */
+        Delivery abandon(long index) {
+            isAbandoned = true;
+            AssertionError where = new AssertionError("the run hung here");
+            where.setStackTrace(getStackTrace());
+            interrupt();
+            Uninterruptibles.joinUninterruptibly(this, GRACE);
+            return new Delivery(index, () -> {
+                isOver = true;
+                listener.hung(index, where, late);
+            });
+        }
+
+        @Override
+        public void run() {
+            while (next.get() < count) {
+                ahead.acquireUninterruptibly();
+                long index = next.getAndUpdate(current -> current < count ? current + 1 : current);
+                if (index < count) {
+                    task = new Task(index, clock.now());
+                    Runnable action = perform(index);
+                    task = null;
+                    finished.add(new Delivery(index, action));
+                }
+            }
+        }
+
+        private Runnable perform(long index) {
+            try {
+                R result = run.apply(index);
+                late = isAbandoned ? result : null;
+                return () -> isOver = !listener.finished(index, result);
+            } catch (Throwable thrown) {
+                return () -> {
+                    Throwables.throwIfUnchecked(thrown);
+                    throw new IllegalStateException(thrown);
+                };
+            }
+        }
+    }
+}
