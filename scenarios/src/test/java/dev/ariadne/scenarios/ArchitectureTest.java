@@ -342,7 +342,7 @@ class ArchitectureTest {
                 .and(describe(
                         "does not run seeds in parallel",
                         (JavaClass c) -> !c.getName()
-                                .matches("dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|FairClock|ParallelTrials)")))
+                                .matches("dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|PlanShrinker|TimeLimit|FairClock|ParallelTrials)")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

@@ -14,7 +14,7 @@ final class SimScenario {
     /** Runs the plan for the simulation's seed, and stops at the first violation. */
     static RunReport play(Scenario scenario, Sim sim) {
         Plan plan = scenario.plan(sim.seed());
-        sim.planned(plan.withFaults(List.of())); // the run adds the faults that it injects
+        sim.planned(plan.withFaults(List.of()).withReseeds(sim.plan().reseeds())); // the run adds its faults
         RunReport report = StoreRun.perform(sim, plan, Long.MAX_VALUE).report();
         sim.attach("history.edn", () -> JepsenWriter.print(report.history()));
         Violation violation = report.violation();

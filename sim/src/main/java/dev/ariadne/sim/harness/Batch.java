@@ -3,7 +3,6 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
@@ -14,16 +13,9 @@ import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +24,6 @@ import org.jspecify.annotations.Nullable;
  * does not depend on the number of threads, even if the batch stops early.
  */
 public final class Batch {
-    private static final long POLL_MILLIS = 200;
-
-    /** How many runs each thread may be ahead of the first unfinished one. A finished run stays in memory until it is counted. */
-    private static final int AHEAD_MAX = 16;
-
-    /** How long a hanging run may take to end after it is interrupted. */
-    private static final Duration GRACE = Duration.ofSeconds(10);
-
     /** Performs the run with a given index. */
     private final IntFunction<Sim> play;
 
@@ -47,23 +31,12 @@ public final class Batch {
     private final Duration hang;
     private final Listener listener;
 
-    /** The index of the next seed to start. */
-    private final AtomicInteger next = new AtomicInteger();
-
-    private final Semaphore ahead = new Semaphore(0);
-    private final FairClock clock = new FairClock();
-    private final BlockingQueue<Result> finished = new LinkedBlockingQueue<>();
-
-    /** Results that wait for those of earlier seeds, by index. */
-    private final Map<Integer, Result> waiting = new TreeMap<>();
-
     private final Reached checks = new Reached();
     private final Reached buggify = new Reached();
     private final Reached faults = new Reached();
     private final TreeMap<Integer, SeedFailure> failures = new TreeMap<>();
     private final long[] hashes;
     private int counted;
-    private boolean isOver;
     private long events;
     private long nanos;
 
@@ -144,65 +117,8 @@ public final class Batch {
     }
 
     private BatchReport run(int threads) {
-        checkArgument(threads > 0, "threads must be positive, but is %s", threads);
-        List<Worker> workers = new ArrayList<>();
-        while (workers.size() < Math.min(threads, seeds.length)) {
-            workers.add(new Worker());
-        }
-        ahead.release(workers.size() == 1 ? 1 : AHEAD_MAX * workers.size());
-        workers.forEach(Worker::start);
-        try {
-            while (!isOver) {
-                Result result = finished.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                if (result != null) {
-                    waiting.putIfAbsent(result.index(), result);
-                }
-                abandonHanging(workers);
-                countWaiting();
-                listener.at(counted, failures.size());
-            }
-            startNoMore(workers);
-            awaitSurplusRuns(workers);
-        } catch (InterruptedException e) {
-            startNoMore(workers);
-            workers.forEach(Worker::interrupt);
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("the batch was interrupted", e);
-        } finally {
-            startNoMore(workers);
-        }
+        ParallelRuns.run(seeds.length, index -> play.apply((int) index), threads, hang, new Results());
         return report();
-    }
-
-    private void startNoMore(List<Worker> workers) {
-        next.set(seeds.length);
-        ahead.release(workers.size());
-    }
-
-    /** Waits for runs whose results are not needed. An interrupt could close a jar file that later runs share. */
-    private void awaitSurplusRuns(List<Worker> workers) throws InterruptedException {
-        for (Worker worker : workers) {
-            while (worker.isAlive() && !worker.isAbandoned) {
-                worker.join(POLL_MILLIS);
-                abandonHanging(workers);
-            }
-        }
-    }
-
-    private void countWaiting() {
-        while (!isOver && waiting.containsKey(counted)) {
-            Result result = waiting.remove(counted++);
-            if (result instanceof Finished run) {
-                count(run.index(), run.sim());
-                isOver = counted == seeds.length || listener.hasEnough();
-            } else if (result instanceof Hung run) {
-                failures.put(run.index(), run.failure());
-                isOver = true;
-            }
-            if (!isOver) {
-                ahead.release();
-            }
-        }
     }
 
     private void count(int index, Sim sim) {
@@ -216,21 +132,6 @@ public final class Batch {
         Throwable where = sim.checks().where();
         if (listener.ended(sim) && violation != null && where != null) {
             failures.put(index, new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where));
-        }
-    }
-
-    private void abandonHanging(List<Worker> workers) {
-        clock.update();
-        for (Worker worker : workers) {
-            Task task = worker.task;
-            if (task != null && !worker.isAbandoned && clock.now() - task.begun() > hang.toNanos()) {
-                next.set(seeds.length);
-                Throwable where = worker.abandon();
-                String detail = "still running after " + hang.toSeconds() + " s of real time"
-                        + (where instanceof SpinningError ? ": " + where.getMessage() : "");
-                SeedFailure failure = new SeedFailure(seeds[task.index()], "", new Violation("Hang", 0, detail), where);
-                waiting.put(task.index(), new Hung(task.index(), failure));
-            }
         }
     }
 
@@ -269,54 +170,27 @@ public final class Batch {
                 String.format(Locale.ROOT, "%016x", hash));
     }
 
-    private record Task(int index, long begun) {}
-
-    private sealed interface Result {
-        int index();
-    }
-
-    private record Finished(int index, Sim sim) implements Result {}
-
-    private record Hung(int index, SeedFailure failure) implements Result {}
-
-    private final class Worker extends Thread {
-        /** The current run; null between two runs. */
-        private volatile @Nullable Task task;
-
-        /** The exception with which the previous run failed, if it failed. */
-        private volatile @Nullable Throwable thrown;
-
-        private boolean isAbandoned;
-
-        Worker() {
-            super("sim");
-            setDaemon(true);
-        }
-
-        /** Tries to end a hanging run. Returns an exception with the stack at which the run hung. */
-        Throwable abandon() {
-            isAbandoned = true;
-            AssertionError where = new AssertionError("the run hung here");
-            where.setStackTrace(getStackTrace());
-            interrupt();
-            Uninterruptibles.joinUninterruptibly(this, GRACE);
-            Throwable spinning = thrown;
-            return spinning instanceof SpinningError ? spinning : where;
+    /** Counts the runs, and passes them on to the batch's listener. */
+    private final class Results implements ParallelRuns.Listener<Sim> {
+        @Override
+        public boolean finished(long index, Sim sim) {
+            counted++;
+            count((int) index, sim);
+            return counted < seeds.length && !listener.hasEnough();
         }
 
         @Override
-        public void run() {
-            while (next.get() < seeds.length) {
-                ahead.acquireUninterruptibly();
-                int index = next.getAndIncrement();
-                if (index < seeds.length) {
-                    task = new Task(index, clock.now());
-                    Sim sim = play.apply(index);
-                    thrown = sim.checks().where();
-                    task = null;
-                    finished.add(new Finished(index, sim));
-                }
-            }
+        public void hung(long index, Throwable stack, @Nullable Sim late) {
+            counted++;
+            Throwable where = late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
+            String detail = "still running after " + hang.toSeconds() + " s of real time"
+                    + (where instanceof SpinningError ? ": " + where.getMessage() : "");
+            failures.put((int) index, new SeedFailure(seeds[(int) index], "", new Violation("Hang", 0, detail), where));
+        }
+
+        @Override
+        public void poll() {
+            listener.at(counted, failures.size());
         }
     }
 }

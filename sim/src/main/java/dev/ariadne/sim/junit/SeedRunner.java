@@ -78,6 +78,10 @@ final class SeedRunner {
         return run(seed, plan, Trace.withCheckpoints(Fingerprint.EVERY), hang);
     }
 
+    RunResult run(Plan plan, Trace trace) {
+        return run(plan.seed(), plan, trace, hang);
+    }
+
     RunResult runTraced(long seed, @Nullable Plan plan, Trace trace) {
         return run(seed, plan, trace, hang.multipliedBy(TRACED_HANG_FACTOR));
     }

@@ -9,11 +9,11 @@ import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.scenarios.run.UsageException;
-import dev.ariadne.sim.harness.ParallelTrials;
+import dev.ariadne.sim.harness.PlanShrinker;
+import dev.ariadne.sim.harness.TimeLimit;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.nemesis.Shrinker;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Chronicle;
@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +36,6 @@ import java.util.stream.Stream;
 
 /** Shrinks failing plans, and explains on one screen how each failure came about. */
 final class Explainer {
-    /** The maximum number of runs for shrinking a plan. */
-    private static final int TRIALS_MAX = 1_500;
-
     /** The maximum number of failure kinds to explain. A user with more will fix these first. */
     private static final int KINDS_MAX = 3;
 
@@ -50,7 +48,7 @@ final class Explainer {
     private static final int FAULTS_MAX = 8;
 
     /** The time allowed for checking that all remaining faults are necessary, when a run takes seconds. */
-    private static final long AFTERWARDS_NANOS = 10_000_000_000L;
+    private static final Duration AFTERWARDS = Duration.ofSeconds(10);
 
     /**
      * Settings with which our store needs few operations to produce snapshots, snapshot transfers and new segments.
@@ -75,29 +73,21 @@ final class Explainer {
 
     /** Shrinks a failing plan for as long as it still fails in the same way. */
     Plan shrink(Plan whole, Violation violation) {
-        long deadline = System.nanoTime() + secondsMax * 1_000_000_000L;
+        TimeLimit limit = new TimeLimit(Duration.ofSeconds(secondsMax));
         long until = violation.at() + violation.at() / 2 + LATER_NANOS;
-        ShrinkProgress progress = new ShrinkProgress(err, whole, secondsMax);
+        ShrinkProgress progress = new ShrinkProgress(err, whole, limit);
         BooleanSupplier isOver = () -> {
             progress.show();
-            return System.nanoTime() >= deadline;
+            return limit.isOver();
         };
-        Predicate<Plan> fails =
-                plan -> !isOver.getAsBoolean() && FailureKinds.areAlike(Run.violation(plan, until, isOver), violation);
-        Plan first = firstCut(whole, violation, fails);
-        try (ParallelTrials trials = new ParallelTrials(
-                plan -> plan.equals(first) || fails.test(plan),
-                Runtime.getRuntime().availableProcessors())) {
-            return Shrinker.shrink(
-                    first,
-                    (plan, next) -> {
-                        boolean alike = trials.fails(plan, next);
-                        if (alike) {
-                            progress.left(plan);
-                        }
-                        return alike;
-                    },
-                    TRIALS_MAX);
+        PlanShrinker<Boolean> shrinker = new PlanShrinker<>(
+                (plan, trace) -> FailureKinds.areAlike(Run.violation(plan, until, isOver), violation),
+                (plan, isAlike) -> isAlike,
+                isOver,
+                (plan, isAlike) -> progress.left(plan));
+        try {
+            Plan first = firstCut(whole, violation, shrinker::fails);
+            return shrinker.shrink(first, Runtime.getRuntime().availableProcessors());
         } finally {
             progress.clear();
         }
@@ -105,7 +95,7 @@ final class Explainer {
 
     /** Returns the plan up to its violation, with the {@link #TIGHT} settings if it still fails with them. */
     private static Plan firstCut(Plan whole, Violation violation, Predicate<Plan> fails) {
-        Plan early = untilThen(whole, violation);
+        Plan early = PlanShrinker.upTo(whole, violation.at());
         return Stream.of(tightened(early, TIGHT), tightened(early, TIGHT.subList(0, 1)), early)
                 .distinct()
                 .filter(plan -> plan.equals(whole) || fails.test(plan))
@@ -117,16 +107,6 @@ final class Explainer {
         SortedMap<String, String> knobs = new TreeMap<>(plan.knobs());
         settings.forEach(setting -> knobs.replace(setting.getKey().text(), setting.getValue()));
         return plan.withKnobs(knobs);
-    }
-
-    /** Removes everything that was planned after the violation, since it cannot have contributed. */
-    private static Plan untilThen(Plan plan, Violation violation) {
-        return plan.withFaults(plan.faults().stream()
-                        .filter(fault -> fault.at() <= violation.at())
-                        .toList())
-                .withOperations(plan.operations().stream()
-                        .filter(operation -> operation.at() <= violation.at())
-                        .toList());
     }
 
     /** Explains the first failure of each kind. */
@@ -150,8 +130,7 @@ final class Explainer {
         Plan smallest = whole;
         if (secondsMax > 0) {
             Plan shrunk = shrink(whole, violation);
-            long deadline = System.nanoTime() + AFTERWARDS_NANOS;
-            smallest = withNeededFaults(shrunk, violation, otherwise, () -> System.nanoTime() >= deadline);
+            smallest = withNeededFaults(shrunk, violation, otherwise, new TimeLimit(AFTERWARDS)::isOver);
         }
         Path file = save(smallest);
         Chronicle chronicle = new Chronicle();

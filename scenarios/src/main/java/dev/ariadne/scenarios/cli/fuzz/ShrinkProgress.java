@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.sim.harness.TimeLimit;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -10,15 +11,14 @@ final class ShrinkProgress {
     private static final long SHOW_NANOS = TERMINAL ? 200_000_000L : 30_000_000_000L;
 
     private final PrintWriter out;
-    private final long secondsMax;
-    private final long begun = System.nanoTime();
-    private long shown = begun - SHOW_NANOS;
+    private final TimeLimit limit;
+    private long shown = System.nanoTime() - SHOW_NANOS;
     private boolean isOver;
     private Plan plan;
 
-    ShrinkProgress(PrintWriter out, Plan whole, long secondsMax) {
+    ShrinkProgress(PrintWriter out, Plan whole, TimeLimit limit) {
         this.out = out;
-        this.secondsMax = secondsMax;
+        this.limit = limit;
         plan = whole;
         show();
     }
@@ -42,8 +42,8 @@ final class ShrinkProgress {
                 plan.seed(),
                 plan.faults().size(),
                 plan.operations().size(),
-                (now - begun) / 1_000_000_000L,
-                secondsMax);
+                limit.elapsed().toSeconds(),
+                limit.limit().toSeconds());
         out.print(TERMINAL ? "\r\u001b[K" + line : line + System.lineSeparator());
         out.flush();
     }

@@ -1,0 +1,141 @@
+package dev.ariadne.sim.harness;
+
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Shrinker;
+import dev.ariadne.sim.world.Trace;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Runs the trials that {@link Shrinker} proposes for one failure, within limits on their number and time. Both {@code @SimTest} and the
+ * command line shrink with this class.
+ *
+ * @param <R> the result of a run
+ */
+@Internal
+public final class PlanShrinker<R> {
+    private static final int TRIALS_MAX = 1_500;
+
+    /** The number of last faults that are tried alone, and the number of times at which each is tried. */
+    private static final int ALONE_MAX = 4;
+
+    private final PlanRunner<R> runner;
+    private final BiPredicate<Plan, R> isSameFailure;
+    private final BooleanSupplier isOver;
+    private final BiConsumer<Plan, R> onFailure;
+
+    /** The results of failed trials that were not yet passed to {@link #onFailure}. Speculative trials add to it from other threads. */
+    private final Map<Plan, R> failed = new ConcurrentHashMap<>();
+
+    private int trials;
+    private boolean isMinimal = true;
+
+    /**
+     * @param isSameFailure tests whether the result of a plan shows the failure that is being shrunk
+     * @param isOver tests whether the time is up, usually with a {@link TimeLimit}
+     * @param onFailure receives each smaller plan that still fails and its result, on the calling thread
+     */
+    public PlanShrinker(
+            PlanRunner<R> runner,
+            BiPredicate<Plan, R> isSameFailure,
+            BooleanSupplier isOver,
+            BiConsumer<Plan, R> onFailure) {
+        this.runner = runner;
+        this.isSameFailure = isSameFailure;
+        this.isOver = isOver;
+        this.onFailure = onFailure;
+    }
+
+    /** Removes the faults and operations after a simulated time, which cannot have contributed to a failure at that time. */
+    public static Plan upTo(Plan plan, long time) {
+        return plan.withFaults(plan.faults().stream()
+                        .filter(fault -> fault.at() <= time)
+                        .toList())
+                .withOperations(plan.operations().stream()
+                        .filter(operation -> operation.at() <= time)
+                        .toList());
+    }
+
+    /** Removes operations, faults, knobs and reseeds from a plan that is known to fail. */
+    public Plan shrink(Plan failing, int threads) {
+        return shrink(failing, UnaryOperator.identity(), threads);
+    }
+
+    /** Removes only faults from a plan that is known to fail, and then tries each of the last faults alone. */
+    public Plan shrinkFaults(Plan failing) {
+        Plan onlyFaults = new Plan(failing.scenario(), failing.seed(), new TreeMap<>(), failing.faults(), List.of());
+        UnaryOperator<Plan> complete = part -> failing.withFaults(part.faults());
+        return tryAlone(complete.apply(shrink(onlyFaults, complete, 1)));
+    }
+
+    /** @param complete adds the parts of the plan that must not be removed */
+    private Plan shrink(Plan start, UnaryOperator<Plan> complete, int threads) {
+        try (ParallelTrials parallel = new ParallelTrials(part -> run(complete.apply(part)), threads)) {
+            // The additional trial is rejected, which records that the result may not be minimal.
+            return Shrinker.shrink(
+                    start,
+                    (part, next) -> part.equals(start) || trial(complete.apply(part), () -> parallel.fails(part, next)),
+                    TRIALS_MAX + 1);
+        }
+    }
+
+    /** Moves each of the last faults to the times of the first ones. Early faults often only delay the clients until the fault that matters. */
+    private Plan tryAlone(Plan plan) {
+        List<TimedFault> faults = plan.faults();
+        for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
+            for (int first = 0; first < Math.min(last, ALONE_MAX); first++) {
+                Plan alone = plan.withFaults(List.of(
+                        new TimedFault(faults.get(first).at(), faults.get(last).fault())));
+                if (fails(alone)) {
+                    return alone;
+                }
+            }
+        }
+        return plan;
+    }
+
+    /** Runs one trial, and returns whether it shows the failure. Returns false without running it if a limit is reached. */
+    public boolean fails(Plan plan) {
+        return hasBudget() && report(plan, run(plan));
+    }
+
+    /** Returns false if a limit stopped the removal of parts, so that some remaining parts may be unnecessary. */
+    public boolean isMinimal() {
+        return isMinimal;
+    }
+
+    private boolean trial(Plan plan, BooleanSupplier fails) {
+        boolean hasBudget = hasBudget();
+        isMinimal &= hasBudget;
+        return hasBudget && report(plan, fails.getAsBoolean());
+    }
+
+    private boolean hasBudget() {
+        return ++trials <= TRIALS_MAX && !isOver.getAsBoolean();
+    }
+
+    private boolean run(Plan plan) {
+        R result = runner.run(plan, Trace.withCheckpoints(Fingerprint.EVERY));
+        boolean fails = isSameFailure.test(plan, result);
+        if (fails) {
+            failed.put(plan, result);
+        }
+        return fails;
+    }
+
+    private boolean report(Plan plan, boolean fails) {
+        if (fails) {
+            onFailure.accept(plan, Objects.requireNonNull(failed.remove(plan)));
+        }
+        return fails;
+    }
+}

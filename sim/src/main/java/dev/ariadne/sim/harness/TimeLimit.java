@@ -1,0 +1,45 @@
+package dev.ariadne.sim.harness;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.ariadne.sim.Internal;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/**
+ * A limit on real time for work that keeps a processor busy. Time in which other programs had the processors does not count, so a busy
+ * computer gets as far as an idle one. Thread-safe.
+ */
+@Internal
+public final class TimeLimit {
+    private static final OperatingSystemMXBean SYSTEM =
+            (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+
+    private final Duration limit;
+    private final long begunNanos = System.nanoTime();
+    private final long begunCpuNanos = cpuNanos();
+
+    /** Starts counting. */
+    public TimeLimit(Duration limit) {
+        this.limit = limit;
+    }
+
+    public Duration limit() {
+        return limit;
+    }
+
+    /** Returns the counted time so far. */
+    public Duration elapsed() {
+        return Duration.ofNanos(Math.min(System.nanoTime() - begunNanos, cpuNanos() - begunCpuNanos));
+    }
+
+    public boolean isOver() {
+        // Real time is cheaper to read than processor time.
+        return Duration.ofNanos(System.nanoTime() - begunNanos).compareTo(limit) >= 0
+                && elapsed().compareTo(limit) >= 0;
+    }
+
+    private static long cpuNanos() {
+        long used = SYSTEM.getProcessCpuTime();
+        return used < 0 ? System.nanoTime() : used;
+    }
+}
