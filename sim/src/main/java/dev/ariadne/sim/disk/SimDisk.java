@@ -40,6 +40,8 @@ public final class SimDisk {
     private final Transfers transfers;
 
     private long lostByPower;
+    private int powerLosses;
+    private int wipes;
 
     /** The durable state before a wipe; null if the disk was not wiped. */
     private @Nullable SimDisk wiped;
@@ -198,6 +200,19 @@ public final class SimDisk {
         Survival survival = new Survival(draws);
         calls.crash(time, crash, survival);
         lostByPower += survival.lost();
+        powerLosses += crash == Crash.POWER_FAILURE ? 1 : 0;
+    }
+
+    /** Returns how often this disk has lost power. */
+    @Internal
+    public int powerLosses() {
+        return powerLosses;
+    }
+
+    /** Returns how often this disk has been {@linkplain #wipe wiped}. */
+    @Internal
+    public int wipes() {
+        return wipes;
     }
 
     /**
@@ -294,6 +309,7 @@ public final class SimDisk {
         SimDisk before = durableAt(calls.world.now());
         calls.erase();
         wiped = before;
+        wipes++;
     }
 
     /**

@@ -40,6 +40,7 @@ public record Cause(
         THREAD_DEATH,
         DEADLOCK,
         LOST_UPDATE,
+        EXPIRED_LOCK,
     }
 
     public Cause {

@@ -1,0 +1,103 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.disk.SimDisk;
+import dev.ariadne.sim.lockstep.ServerException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The real file in which the server logs each write before it replies. Truncating the file before a restart decides which writes survive. The
+ * file exists even without persistence, because it tells a traced run what scripts did and which keys expired, without a query that would
+ * change the run.
+ */
+final class AppendOnlyFile {
+    static final String FOLDER = "appendonlydir";
+
+    private final Path path;
+    private final Settings settings;
+    private final SimDisk disk;
+
+    private long syncedBytes;
+    private long syncedAtMicros;
+    private long readBytes;
+
+    /** The disk's counts at the last start. */
+    private int powerLosses;
+
+    private int wipes;
+
+    /** @param disk the disk of the simulated machine, whose power losses and wipes apply to this file */
+    AppendOnlyFile(Path serverFolder, Settings settings, SimDisk disk) {
+        this.path = serverFolder.resolve(FOLDER).resolve("appendonly.aof.1.incr.aof");
+        this.settings = settings;
+        this.disk = disk;
+    }
+
+    /** Removes the writes that have not survived the end of the last process, and returns whether there were any. */
+    boolean discardLostWrites() throws IOException {
+        long size = size();
+        long kept = size;
+        if (!settings.isPersistent() || disk.wipes() != wipes) {
+            kept = 0;
+        } else if (disk.powerLosses() != powerLosses && settings.syncIntervalMicros() > 0) {
+            kept = syncedBytes;
+        }
+        powerLosses = disk.powerLosses();
+        wipes = disk.wipes();
+        syncedBytes = Math.min(syncedBytes, kept);
+        readBytes = kept;
+        if (kept < size) {
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+                file.setLength(kept);
+            }
+        }
+        return kept < size;
+    }
+
+    void requireFile() throws ServerException {
+        if (!Files.exists(path)) {
+            throw new ServerException(
+                    ServerException.Reason.UNAVAILABLE,
+                    "The server did not create " + path.getFileName() + ", so install Redis 7 or later, or Valkey.");
+        }
+    }
+
+    long size() {
+        return path.toFile().length();
+    }
+
+    void syncIfDue(long nowMicros) {
+        if (nowMicros - syncedAtMicros >= settings.syncIntervalMicros()) {
+            syncedAtMicros = nowMicros;
+            sync();
+        }
+    }
+
+    void sync() {
+        syncedBytes = size();
+    }
+
+    /** Returns the writes since the last call. */
+    List<Command> newWrites() throws IOException {
+        byte[] bytes = new byte[Math.toIntExact(size() - readBytes)];
+        if (bytes.length == 0) {
+            return List.of();
+        }
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            file.seek(readBytes);
+            file.readFully(bytes);
+        }
+        readBytes += bytes.length;
+        RespBuffer buffer = new RespBuffer();
+        buffer.append(bytes, bytes.length);
+        List<Command> writes = new ArrayList<>();
+        for (Command write = buffer.nextCommand(); write != null; write = buffer.nextCommand()) {
+            writes.add(write);
+        }
+        return writes;
+    }
+}

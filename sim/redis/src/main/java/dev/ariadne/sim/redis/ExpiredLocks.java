@@ -1,0 +1,183 @@
+package dev.ariadne.sim.redis;
+
+import static dev.ariadne.sim.story.Sentences.duration;
+import static dev.ariadne.sim.story.Sentences.seconds;
+
+import dev.ariadne.sim.redis.Leases.Lease;
+import dev.ariadne.sim.redis.Leases.Request;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.CauseFinder;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a lock key that expired while its holder still relied on it, so that another machine could acquire the lock. */
+final class ExpiredLocks implements CauseFinder {
+    /** Bounds the work for a long run. The latest expiries are examined. */
+    private static final int EXAMINED_MAX = 200;
+
+    private static final Set<String> PROCESS_EVENTS = Set.of("pause", "resume", "crash", "halt");
+
+    private final int server;
+    private final Leases leases;
+
+    ExpiredLocks(int server, Leases leases) {
+        this.server = server;
+        this.leases = leases;
+    }
+
+    private record Pause(long start, long end) {}
+
+    @Override
+    public List<Cause> find(Chronicle chronicle, boolean isEveryFaultSuspect) {
+        List<Event> events = chronicle.events().stream()
+                .filter(event -> PROCESS_EVENTS.contains(event.kind()))
+                .toList();
+        return leases.expired().stream()
+                .filter(lease -> !lease.isShared && lease.successor != null)
+                .sorted(Comparator.comparingLong(lease -> -lease.expiresAt))
+                .limit(EXAMINED_MAX)
+                .flatMap(lease -> explain(chronicle, events, lease, isEveryFaultSuspect).stream())
+                .toList();
+    }
+
+    private Optional<Cause> explain(Chronicle chronicle, List<Event> events, Lease lease, boolean isEveryFaultSuspect) {
+        Request first = lease.acquisition;
+        Request second = lease.successor == null ? null : lease.successor.acquisition;
+        if (first == null || second == null || first.machine() == second.machine() || !canLock(first.command())) {
+            return Optional.empty();
+        }
+        List<Event> ofHolder = events.stream()
+                .filter(event -> event.subject() == first.machine() && event.time() >= first.time())
+                .toList();
+        // A lock is meant to expire after its holder has ended.
+        long holderEnd = ofHolder.stream()
+                .filter(event -> event.kind().equals("crash") || event.kind().equals("halt"))
+                .mapToLong(Event::time)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        Pause pause = pauseAt(lease.expiresAt, events, first.machine());
+        Request late = lease.lateRequest;
+        boolean reliesOnLock = late != null
+                && late.time() > second.time()
+                && late.time() <= holderEnd
+                && !isSameOperation(first.command(), late.command());
+        if (holderEnd <= second.time() || (!reliesOnLock && (pause == null || pause.end >= holderEnd))) {
+            return Optional.empty();
+        }
+
+        String holder = chronicle.nameOf(first.machine());
+        String other = chronicle.nameOf(second.machine());
+        Evidence evidence = new Evidence(chronicle);
+        evidence.add(first, holder + " acquired the lock with " + first.command());
+        if (pause != null) {
+            evidence.add(pause.start, holder + " was paused for " + duration(pause.end - pause.start));
+        }
+        evidence.add(lease.expiresAt, "the key expired, " + duration(lease.expiresAt - first.time()) + " after it was set");
+        evidence.add(second, other + " acquired the lock with " + second.command());
+        long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
+        long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
+        firstEffect(chronicle, first.machine(), actsFrom, actsUntil, lease.key)
+                .ifPresent(effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+        if (reliesOnLock && late != null) {
+            String action = lease.hasDeletedLate ? " deleted the lock of another holder with " : " still used the key in ";
+            evidence.add(late, holder + action + late.command());
+        }
+        int score = 10 + (pause != null ? 25 : 0) + (reliesOnLock ? 35 : 0) + (isEveryFaultSuspect ? 30 : 0);
+        String summary = "The Redis lock " + Display.word(lease.key) + " expired at " + seconds(lease.expiresAt) + " while its holder "
+                + holder + (pause != null ? " was paused" : " was still working") + ", and " + other + " then acquired it.";
+        return Optional.of(new Cause(
+                Cause.Kind.EXPIRED_LOCK, server, lease.expiresAt, summary, evidence.details(), evidence.activities(), score));
+    }
+
+    /** A plain SET with a time to live writes a cache entry. SETNX and a later EXPIRE are the oldest recipe for a lock. */
+    private static boolean canLock(Command command) {
+        return command.isScript()
+                || (command.name().equals("SET") && command.indexOf("NX", 3) >= 0)
+                || command.name().endsWith("EXPIRE");
+    }
+
+    /** Returns whether the second command is another attempt to acquire the lock, instead of a release or a renewal. */
+    private static boolean isSameOperation(Command first, Command second) {
+        return second.name().equals("SETNX")
+                || (first.name().equals(second.name()) && first.word(1).equals(second.word(1)));
+    }
+
+    /** Returns the pause of a machine that includes a time and that ended by a resumption, or null. */
+    private static @Nullable Pause pauseAt(long time, List<Event> events, int machine) {
+        long start = -1;
+        for (Event event : events) {
+            if (event.subject() != machine) {
+                continue;
+            } else if (event.kind().equals("pause")) {
+                start = start < 0 ? event.time() : start;
+            } else if (event.kind().equals("resume") && start >= 0 && start <= time && time <= event.time()) {
+                return new Pause(start, event.time());
+            } else {
+                start = -1;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the first request or file change of a machine in an interval, apart from its commands for the lock. */
+    private static Optional<Activity> firstEffect(Chronicle chronicle, int machine, long from, long to, String key) {
+        return chronicle.activities().stream()
+                .filter(activity -> activity.machine() == machine && activity.kind().isEffect())
+                .filter(activity -> activity.time() >= from && activity.time() <= to)
+                .filter(activity -> !activity.text().contains(key))
+                .findFirst();
+    }
+
+    private static String describe(Activity effect) {
+        return effect.kind() == Activity.Kind.REQUEST && !effect.text().isEmpty()
+                ? effect.text() + " to " + effect.target()
+                : effect.description();
+    }
+
+    /** The steps of one finding, which it shows in the order of their times. */
+    private static final class Evidence {
+        private record Step(long time, @Nullable Activity activity, String text) {}
+
+        private final Chronicle chronicle;
+        private final List<Step> steps = new ArrayList<>();
+
+        Evidence(Chronicle chronicle) {
+            this.chronicle = chronicle;
+        }
+
+        void add(long time, String text) {
+            add(time, null, text);
+        }
+
+        void add(Request request, String text) {
+            add(request.time(), request.client().sends(chronicle).containing(request.position(), request.time()), text);
+        }
+
+        void add(long time, @Nullable Activity activity, String text) {
+            String line = activity == null ? "" : activity.origin().line();
+            steps.add(new Step(time, activity, "at " + seconds(time) + ", " + text + (line.isEmpty() ? "" : " at " + line)));
+        }
+
+        List<String> details() {
+            return steps.stream().sorted(Comparator.comparingLong(Step::time)).map(Step::text).toList();
+        }
+
+        List<Activity> activities() {
+            List<Activity> activities = new ArrayList<>();
+            for (Step step : steps) {
+                if (step.activity != null && !activities.contains(step.activity)) {
+                    activities.add(step.activity);
+                }
+            }
+            activities.sort(Comparator.comparingInt(Activity::number));
+            return activities;
+        }
+    }
+}

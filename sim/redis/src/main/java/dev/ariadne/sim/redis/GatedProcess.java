@@ -1,0 +1,196 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.NativeCode;
+import dev.ariadne.sim.lockstep.ServerFolder;
+import dev.ariadne.sim.lockstep.ServerProcess;
+import dev.ariadne.sim.lockstep.UnixChannel;
+import dev.ariadne.sim.lockstep.Watchdog;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process of the real server, with {@code redis-gate.c} preloaded, and the real connections to it. The process runs only inside the methods
+ * of this class. Each method returns when the server is idle and all of its output has been read.
+ */
+final class GatedProcess implements Closeable {
+    /** The server's clock starts above zero, which stands for "never" in some of its fields. */
+    private static final long MONOTONIC_ORIGIN_MICROS = 1_000_000_000;
+
+    /** Less output than this cannot have filled a socket's buffer, so the server has no more to write. */
+    private static final int FULL_BUFFER_BYTES_MIN = 512;
+
+    private final Bridge<?> bridge;
+    private final Path folder;
+    private final ServerProcess process;
+    private final UnixChannel gate;
+    private final Selector selector;
+    private final List<Connection> connections = new ArrayList<>();
+    private final ByteBuffer message = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer input = ByteBuffer.allocate(1 << 16);
+    private long deadline;
+
+    /** A real connection to the server. */
+    static final class Connection {
+        /** The server's output that has not been handled yet. */
+        final RespBuffer output = new RespBuffer();
+
+        private final SocketChannel channel;
+        private boolean isReadable;
+
+        private Connection(SocketChannel channel) {
+            this.channel = channel;
+        }
+
+        boolean isOpen() {
+            return channel.isOpen();
+        }
+    }
+
+    /** Starts the server, and waits until it has loaded its data. If that fails, closing the folder ends the process. */
+    GatedProcess(Bridge<?> bridge, ServerFolder folder, Path program, Path configuration, long seed) throws IOException {
+        this.bridge = bridge;
+        this.folder = folder.path();
+        Path gateSocket = this.folder.resolve("gate");
+        Map<String, String> environment = Map.of(
+                "LD_PRELOAD",
+                NativeCode.library(GatedProcess.class, "redis-gate.c").toString(),
+                "ARIADNE_START",
+                String.format(Locale.ROOT, "%016x %d %d", seed, monotonicMicros(), bridge.epochMicros()));
+        process = folder.start(name(), environment, List.of(program.toString(), configuration.toString()));
+        process.awaitStart(() -> Files.exists(gateSocket));
+        gate = UnixChannel.connect(gateSocket);
+        selector = Selector.open();
+        awaitIdle(() -> "its start");
+    }
+
+    private String name() {
+        return "Redis on " + bridge.machine().name();
+    }
+
+    private long monotonicMicros() {
+        return MONOTONIC_ORIGIN_MICROS + bridge.monotonicMicros();
+    }
+
+    /** Returns the {@link Bridge#monotonicMicros} of the server's next timer. */
+    long deadline() {
+        return deadline - MONOTONIC_ORIGIN_MICROS;
+    }
+
+    Connection connect() throws IOException {
+        Connection connection =
+                new Connection(SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(Settings.SOCKET))));
+        connections.add(connection);
+        connection.channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, connection);
+        run(() -> "a new connection");
+        return connection;
+    }
+
+    void disconnect(Connection connection) throws IOException {
+        connection.channel.close();
+        selector.selectNow(ready -> {}); // a registered channel is only closed by the next selection
+        run(() -> "the end of a connection");
+    }
+
+    void execute(Connection connection, Command command) throws IOException {
+        Supplier<String> task = () -> "the command " + command;
+        ByteBuffer bytes = ByteBuffer.wrap(command.bytes());
+        while (bytes.hasRemaining() && connection.isOpen()) {
+            int count;
+            try {
+                count = connection.channel.write(bytes.slice(bytes.position(), Math.min(bytes.remaining(), input.capacity())));
+            } catch (IOException closedByServer) {
+                connection.channel.close();
+                return;
+            }
+            if (count == 0) {
+                throw process.failure("does not read " + task.get());
+            }
+            bytes.position(bytes.position() + count);
+            run(task);
+        }
+    }
+
+    /** Lets the server do all work that is possible at the current time. */
+    void run(Supplier<String> task) throws IOException {
+        do {
+            message.clear().putLong(monotonicMicros()).putLong(bridge.epochMicros());
+            gate.write(message.flip(), watchdog(task));
+            awaitIdle(task);
+        } while (readOutput() >= FULL_BUFFER_BYTES_MIN);
+    }
+
+    private void awaitIdle(Supplier<String> task) throws IOException {
+        if (!gate.read(message.clear().limit(Long.BYTES), watchdog(task))) {
+            throw process.failure("exited during " + task.get());
+        }
+        deadline = message.getLong(0);
+    }
+
+    private Watchdog watchdog(Supplier<String> task) {
+        return new Watchdog(() -> name() + " did not finish " + task.get());
+    }
+
+    private long readOutput() throws IOException {
+        long total = 0;
+        // One selection can return fewer channels than are ready.
+        while (selector.selectNow(GatedProcess::markReadable) > 0) {
+            for (Connection connection : connections) {
+                if (connection.isReadable) {
+                    connection.isReadable = false;
+                    total += read(connection);
+                }
+            }
+        }
+        connections.removeIf(connection -> !connection.isOpen());
+        return total;
+    }
+
+    private static void markReadable(SelectionKey key) {
+        @Nullable Object attachment = key.attachment();
+        if (attachment instanceof Connection connection) {
+            connection.isReadable = true;
+        }
+    }
+
+    private int read(Connection connection) throws IOException {
+        int count;
+        try {
+            count = connection.channel.read(input.clear());
+        } catch (IOException resetByServer) {
+            count = -1;
+        }
+        if (count < 0) {
+            connection.channel.close();
+            return 0;
+        }
+        connection.output.append(input.array(), count);
+        return count;
+    }
+
+    /** Kills the process. */
+    @Override
+    public void close() throws IOException {
+        try (gate;
+                selector) {
+            for (Connection connection : connections) {
+                connection.channel.close();
+            }
+            process.close();
+        }
+    }
+}

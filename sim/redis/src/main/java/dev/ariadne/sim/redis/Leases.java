@@ -1,0 +1,173 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.lockstep.ClientConnection;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the keys that have a time to live during a traced run. It reads the writes that the server logged, in which each expiry is an
+ * absolute time, a script appears as its effects, and a command that had no effect is missing.
+ */
+final class Leases {
+    /**
+     * A command of a client.
+     *
+     * @param position the offset of the command's last byte in the client's stream
+     * @param time when the server executed the command, in nanoseconds of simulated time
+     */
+    record Request(Command command, ClientConnection client, long position, long time) {
+        int machine() {
+            return client.machine();
+        }
+    }
+
+    /** One life of a key with a time to live. The machine that first set that time is its holder. */
+    static final class Lease {
+        final String key;
+        final @Nullable Request acquisition;
+
+        /** When the time to live ends, in nanoseconds of simulated time. */
+        long expiresAt;
+
+        /** Whether another machine has changed the time to live, as it would for a cache entry or a counter. */
+        boolean isShared;
+
+        /** The lease on the same key that began after this one had expired. */
+        @Nullable
+        Lease successor;
+
+        /** The holder's first command with the key after the expiry. */
+        @Nullable
+        Request lateRequest;
+
+        /** Whether the late request deleted the key of another machine. */
+        boolean hasDeletedLate;
+
+        private long expiresAtEpochMillis;
+
+        private Lease(String key, @Nullable Request acquisition) {
+            this.key = key;
+            this.acquisition = acquisition;
+        }
+
+        private boolean isHeldBy(@Nullable Request request) {
+            return acquisition != null && request != null && acquisition.machine() == request.machine();
+        }
+    }
+
+    private final Consumer<String> onExpiry;
+
+    /** The existing keys, by their database and name. */
+    private final Map<List<String>, Lease> live = new LinkedHashMap<>();
+
+    /** The leases that ended by expiry, by their key's name. */
+    private final Map<String, List<Lease>> expired = new LinkedHashMap<>();
+
+    /** The expired leases that have no successor yet, by their database and name. */
+    private final Map<List<String>, Lease> vacant = new LinkedHashMap<>();
+
+    private String database = "0";
+
+    /** @param onExpiry receives the name of each key that the server removes because it has expired */
+    Leases(Consumer<String> onExpiry) {
+        this.onExpiry = onExpiry;
+    }
+
+    List<Lease> expired() {
+        return expired.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Must be called when the server has lost keys in a restart. */
+    void forgetAll() {
+        live.clear();
+        vacant.clear();
+    }
+
+    /**
+     * Applies the writes of one turn of the server.
+     *
+     * @param cause the client's command of that turn, or null if a timer or the test caused the writes
+     */
+    void update(@Nullable Request cause, List<Command> writes, long now, long epochMicros) {
+        boolean deletedOthersKey = false;
+        for (Command write : writes) {
+            List<String> key = List.of(database, write.word(1));
+            switch (write.name()) {
+                case "SELECT" -> database = write.word(1);
+                case "FLUSHALL", "FLUSHDB", "SWAPDB" -> forgetAll();
+                case "PERSIST", "RENAME", "MOVE" -> live.remove(key);
+                case "PEXPIREAT" -> setExpiry(key, write.word(2), cause, now, epochMicros);
+                case "SET" -> {
+                    int option = write.indexOf("PXAT", 3);
+                    if (option >= 0) {
+                        setExpiry(key, write.word(option + 1), cause, now, epochMicros);
+                    } else if (write.indexOf("KEEPTTL", 3) < 0) {
+                        live.remove(key);
+                    }
+                }
+                case "DEL", "UNLINK" -> {
+                    for (String name : write.words().subList(1, write.words().size())) {
+                        deletedOthersKey |= delete(List.of(database, name), cause, epochMicros);
+                    }
+                }
+                default -> {}
+            }
+        }
+        if (cause != null) {
+            noteLateRequest(cause, deletedOthersKey);
+        }
+    }
+
+    private void setExpiry(List<String> key, String epochMillis, @Nullable Request cause, long now, long epochMicros) {
+        if (!epochMillis.matches("\\d{1,13}")) { // centuries away
+            live.remove(key);
+            return;
+        }
+        Lease lease = live.get(key);
+        if (lease == null) {
+            lease = new Lease(key.get(1), cause);
+            live.put(key, lease);
+            Lease predecessor = vacant.remove(key);
+            if (predecessor != null) {
+                predecessor.successor = lease;
+            }
+        }
+        lease.isShared |= !lease.isHeldBy(cause);
+        lease.expiresAtEpochMillis = Long.parseLong(epochMillis);
+        lease.expiresAt = now + 1_000 * (1_000 * lease.expiresAtEpochMillis - epochMicros);
+    }
+
+    /** Returns whether the key was another machine's and had not expired. */
+    private boolean delete(List<String> key, @Nullable Request cause, long epochMicros) {
+        Lease lease = live.remove(key);
+        if (lease == null) {
+            return false;
+        } else if (epochMicros / 1_000 <= lease.expiresAtEpochMillis) {
+            return !lease.isHeldBy(cause);
+        }
+        onExpiry.accept(lease.key);
+        vacant.put(key, lease);
+        expired.computeIfAbsent(lease.key, any -> new ArrayList<>()).add(lease);
+        return false;
+    }
+
+    private void noteLateRequest(Request request, boolean deletedOthersKey) {
+        for (String word : request.command.words()) {
+            List<Lease> earlier = expired.getOrDefault(word, List.of());
+            for (int i = earlier.size() - 1; i >= 0; i--) {
+                Lease lease = earlier.get(i);
+                if (lease.isHeldBy(request)) {
+                    if (lease.lateRequest == null) {
+                        lease.lateRequest = request;
+                        lease.hasDeletedLate = deletedOthersKey;
+                    }
+                    break;
+                }
+            }
+        }
+    }
+}

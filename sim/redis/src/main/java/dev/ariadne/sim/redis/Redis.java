@@ -1,0 +1,106 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.machine.Machine;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A real Redis or Valkey server on a simulated machine. Programs connect to it with their usual client library. Its timers, expiry and random
+ * numbers follow simulated time and the seed, and the machine's faults apply to it.
+ *
+ * <pre>{@code
+ * Redis redis = Redis.on(sim, "redis");
+ * sim.clients(3, client -> incrementUnderLock(redis.uri()));
+ * sim.run(Faults.of(PARTITION, PAUSE));
+ * assertThat(redis.get("counter")).isEqualTo("3");
+ * }</pre>
+ *
+ * <p>The server is {@code redis-server} or {@code valkey-server} on the {@code PATH}, or the program that the system property {@code sim.redis}
+ * names. Each run has a process of its own, which listens only on a private Unix socket.
+ */
+public final class Redis {
+    /** The simulated TCP port of the server. */
+    public static final int PORT = 6379;
+
+    /** The kind of the server's lines in the trace. */
+    static final String PROTOCOL = "redis";
+
+    /** After these commands, the test's connection would no longer receive exactly one reply for each command. */
+    private static final Set<String> STREAMING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "HELLO");
+
+    private final Settings settings = new Settings();
+    private final Bridge<RedisServer> bridge;
+
+    private Redis(Sim sim, String name) {
+        bridge = new Bridge<>(sim, name, PROTOCOL, PORT, self -> new RedisServer(self, settings));
+    }
+
+    /** Adds a server with no data, which programs reach at {@code name:6379}. The run fails if no server is installed. */
+    public static Redis on(Sim sim, String name) {
+        return new Redis(sim, name);
+    }
+
+    /** Returns whether an executable of Redis or Valkey can be found, for example to skip a test without one. */
+    public static boolean isInstalled() {
+        try {
+            ServerProgram.find();
+            return true;
+        } catch (ServerException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Sets a directive of {@code redis.conf}. By default the server keeps no data across a restart; {@code appendonly yes} changes that.
+     *
+     * @throws IllegalArgumentException if the directive cannot be simulated
+     * @throws IllegalStateException if the server has already started
+     */
+    public Redis setting(String name, Object value) {
+        if (bridge.hasStarted()) {
+            throw new IllegalStateException("Redis on " + machine()
+                    + " has already started. Call setting() before its first command and before simulated time passes.");
+        }
+        settings.put(name, value.toString());
+        return this;
+    }
+
+    /** Returns the server's machine, to aim faults at it or to script them. */
+    public Machine machine() {
+        return bridge.machine();
+    }
+
+    /** Returns {@code redis://name:6379}. */
+    public String uri() {
+        return "redis://" + machine().name() + ":" + PORT;
+    }
+
+    /**
+     * Executes a command directly, to prepare or check data. The call takes no simulated time and works whatever faults are in force.
+     *
+     * @return null, a {@code Long}, a {@code String}, or a {@code List} of such values
+     * @throws IllegalArgumentException if the server replies with an error, or if the command would wait or subscribe
+     */
+    public @Nullable Object command(String... words) {
+        if (words.length == 0) {
+            throw new IllegalArgumentException("A Redis command needs a name, as in command(\"GET\", \"key\").");
+        }
+        Command command = Command.of(words);
+        Reply reply = STREAMING.contains(command.name()) ? null : bridge.call(server -> server.executeForTest(command));
+        if (reply == null) {
+            throw new IllegalArgumentException(
+                    "The test cannot wait for the replies to " + command + ". Send this command from a client.");
+        } else if (reply.isError()) {
+            throw new IllegalArgumentException("Redis rejected " + command + ": " + reply.firstText());
+        }
+        return reply.toJava();
+    }
+
+    /** Returns the string at a key, or null if the key does not exist; see {@link #command}. */
+    public @Nullable String get(String key) {
+        return (String) command("GET", key);
+    }
+}

@@ -1,0 +1,228 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.ClientConnection;
+import dev.ariadne.sim.lockstep.RealServer;
+import dev.ariadne.sim.lockstep.ServerFolder;
+import dev.ariadne.sim.redis.GatedProcess.Connection;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The real server behind a machine, across its restarts. It executes one command at a time, and passes each reply to its client. */
+final class RedisServer implements RealServer {
+    private final Bridge<?> bridge;
+    private final Sim sim;
+    private final Trace trace;
+    private final Settings settings;
+    private final Draws seeds;
+    private final List<ClientSession> sessions = new ArrayList<>();
+
+    /** Null unless the run is traced. */
+    private final @Nullable Leases leases;
+
+    private @Nullable ServerFolder folder;
+    private @Nullable AppendOnlyFile log;
+    private @Nullable GatedProcess process;
+    private @Nullable Connection testConnection;
+
+    RedisServer(Bridge<?> bridge, Settings settings) {
+        this.bridge = bridge;
+        this.settings = settings;
+        sim = bridge.sim();
+        trace = sim.world().trace();
+        seeds = sim.draws("redis.seed", bridge.machine().id());
+        leases = trace.keepsActivities() ? new Leases(key -> tell("key " + Display.word(key) + " expired")) : null;
+        trace.decode(bridge.machine().id(), Redis.PORT, RespDecoder::new);
+        if (leases != null) {
+            trace.attach(new ExpiredLocks(bridge.machine().id(), leases));
+        }
+    }
+
+    private GatedProcess process() {
+        return Objects.requireNonNull(process);
+    }
+
+    private AppendOnlyFile log() {
+        return Objects.requireNonNull(log);
+    }
+
+    private void tell(String text) {
+        trace.tell(sim.world().now(), Redis.PROTOCOL, bridge.machine().id(), bridge.machine().id(), text);
+    }
+
+    @Override
+    public void start() throws IOException {
+        Path program = ServerProgram.find();
+        if (folder == null) {
+            folder = ServerFolder.create();
+            log = new AppendOnlyFile(
+                    folder.path(), settings, sim.supervisor().process(bridge.machine().id()).disk());
+        }
+        if (log().discardLostWrites()) {
+            tell(settings.isPersistent() ? "restarts without its unsynced writes" : "restarts without its data");
+            if (leases != null) {
+                leases.forgetAll();
+            }
+        }
+        Path configuration = Files.writeString(folder.path().resolve("redis.conf"), settings.toText());
+        configuration.toFile().setReadable(true, false); // the server may run as another user
+        process = new GatedProcess(bridge, folder, program, configuration, seeds.nextLong());
+        log().requireFile();
+    }
+
+    @Override
+    public void kill() throws IOException {
+        sessions.clear();
+        testConnection = null;
+        GatedProcess killed = process;
+        process = null;
+        if (killed != null) {
+            killed.close();
+        }
+    }
+
+    @Override
+    public void stop() throws IOException {
+        log().sync();
+        sessions.forEach(session -> session.client.close());
+        kill();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            kill();
+        } finally {
+            if (folder != null) {
+                folder.close();
+            }
+        }
+    }
+
+    @Override
+    public long deadline() {
+        return process().deadline();
+    }
+
+    @Override
+    public void runTimers() throws IOException {
+        if (bridge.monotonicMicros() >= deadline()) {
+            process().run(() -> "its timers");
+            log().syncIfDue(bridge.monotonicMicros());
+            handleOutput(null);
+        }
+    }
+
+    @Override
+    public Session accept(ClientConnection client) throws IOException {
+        ClientSession session = new ClientSession(client, process().connect());
+        sessions.add(session);
+        handleOutput(null);
+        return session;
+    }
+
+    /** Executes a command of the test on a connection of its own. Returns null if the command blocks. */
+    @Nullable
+    Reply executeForTest(Command command) throws IOException {
+        UnsupportedCommands.check(command, false, "the test");
+        runTimers();
+        Connection connection = testConnection();
+        long sizeBefore = log().size();
+        process().execute(connection, command);
+        if (log().size() > sizeBefore) {
+            log().sync(); // like a file that the test writes
+        }
+        Reply raw = connection.output.nextReply();
+        Reply reply = raw == null ? null : filter(command, raw);
+        if (reply == null) {
+            process().disconnect(connection);
+        } else {
+            int id = bridge.machine().id();
+            String text = trace.isTold() ? "test: " + command + " -> " + reply : "";
+            trace.recordUnhashed(sim.world().now(), Redis.PROTOCOL, id, id, Arrays.hashCode(reply.bytes()), text);
+        }
+        handleOutput(null);
+        return reply;
+    }
+
+    private Connection testConnection() throws IOException {
+        if (testConnection == null || !testConnection.isOpen()) {
+            testConnection = process().connect();
+            Optional<String> password = settings.password();
+            if (password.isPresent()) {
+                process().execute(testConnection, Command.of("AUTH", password.get()));
+                testConnection.output.nextReply();
+            }
+        }
+        return testConnection;
+    }
+
+    private static Reply filter(@Nullable Command command, Reply reply) {
+        return command != null && command.name().equals("INFO") ? InfoFilter.apply(reply) : reply;
+    }
+
+    /** @param cause the client's command that the server has just executed, if any */
+    private void handleOutput(Leases.@Nullable Request cause) throws IOException {
+        if (leases != null) {
+            leases.update(cause, log().newWrites(), sim.world().now(), bridge.epochMicros());
+        }
+        sessions.forEach(ClientSession::forwardReplies);
+        sessions.removeIf(session -> !session.connection.isOpen());
+    }
+
+    private final class ClientSession implements Session {
+        final ClientConnection client;
+        final Connection connection;
+        private final RespBuffer requests = new RespBuffer();
+        private final Conversation conversation = new Conversation();
+
+        /** The offset of the next command in the client's stream. */
+        private long position;
+
+        ClientSession(ClientConnection client, Connection connection) {
+            this.client = client;
+            this.connection = connection;
+        }
+
+        @Override
+        public void receive(byte[] data) throws IOException {
+            requests.append(data, data.length);
+            for (Command command = requests.nextCommand();
+                    command != null && connection.isOpen();
+                    command = requests.nextCommand()) {
+                UnsupportedCommands.check(command, conversation.isInTransaction(), "a client");
+                conversation.sent(command);
+                process().execute(connection, command);
+                position += command.bytes().length;
+                handleOutput(new Leases.Request(command, client, position - 1, sim.world().now()));
+            }
+        }
+
+        @Override
+        public void hangUp() throws IOException {
+            process().disconnect(connection);
+            handleOutput(null);
+        }
+
+        void forwardReplies() {
+            for (Reply raw = connection.output.nextReply(); raw != null; raw = connection.output.nextReply()) {
+                Command command = conversation.received(raw);
+                Reply reply = filter(command, raw);
+                client.send(reply.bytes(), () -> (command == null ? "push " : command + " -> ") + reply);
+            }
+            if (!connection.isOpen()) {
+                client.close();
+            }
+        }
+    }
+}

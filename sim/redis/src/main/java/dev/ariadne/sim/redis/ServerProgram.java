@@ -1,0 +1,39 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.lockstep.NativeCode;
+import dev.ariadne.sim.lockstep.ServerException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds the executable of Redis or Valkey. */
+final class ServerProgram {
+    /** The system property that holds the executable's path, or its name on the {@code PATH}. */
+    static final String PROPERTY = "sim.redis";
+
+    private ServerProgram() {}
+
+    static Path find() throws ServerException {
+        return find(System.getProperty(PROPERTY, ""));
+    }
+
+    /** @param configured the value of the property, or an empty string */
+    static Path find(String configured) throws ServerException {
+        if (configured.isEmpty()) {
+            return NativeCode.findProgram("redis-server", "valkey-server")
+                    .map(Path::toAbsolutePath)
+                    .orElseThrow(() -> unavailable("Neither redis-server nor valkey-server is on the PATH, so install"
+                            + " one (apt-get install redis-server) or give its path with -D" + PROPERTY + "."));
+        }
+        Optional<Path> program = configured.contains("/")
+                ? Optional.of(Path.of(configured)).filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
+                : NativeCode.findProgram(configured);
+        return program.map(Path::toAbsolutePath)
+                .orElseThrow(() -> unavailable("-D" + PROPERTY + " must name redis-server or valkey-server, but "
+                        + configured + " is not an executable file."));
+    }
+
+    private static ServerException unavailable(String message) {
+        return new ServerException(ServerException.Reason.UNAVAILABLE, message);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.ariadne.sim.redis;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The configuration of a server, and the directives that a simulation cannot allow. */
+final class Settings {
+    static final String SOCKET = "redis.sock";
+
+    /** The real server always writes an append-only file; see {@link AppendOnlyFile}. */
+    private static final String FIXED = """
+            port 0
+            unixsocket %s
+            save ""
+            appendonly yes
+            appendfsync no
+            appenddirname %s
+            auto-aof-rewrite-percentage 0
+            jemalloc-bg-thread no
+            set-proc-title no
+            """.formatted(SOCKET, AppendOnlyFile.FOLDER);
+
+    private record Rule(Pattern names, String reason) {
+        Rule(String names, String reason) {
+            this(Pattern.compile(names), reason);
+        }
+    }
+
+    private static final List<Rule> RULES = List.of(
+            new Rule("port|bind.*|unixsocket.*|tls-.*|rdma-.*", "the server listens only on the simulated port 6379"),
+            new Rule(
+                    "dir|daemonize|supervised|pidfile|logfile|syslog-.*|include|aclfile|dbfilename|append(file|dir)name",
+                    "the server runs in a temporary folder"),
+            new Rule("save|auto-aof-rewrite-.*", "snapshots need a child process; use appendonly"),
+            new Rule("replicaof|slaveof|cluster-.*|sentinel", "replication and clusters are not simulated"),
+            new Rule(
+                    "maxmemory|maxmemory-clients|activedefrag",
+                    "memory use depends on the allocator and on background threads"),
+            new Rule(
+                    "io-threads.*|jemalloc-bg-thread|loadmodule|enable-.*|watchdog-period",
+                    "it runs code that the simulation does not control"),
+            new Rule("rename-command", "the simulation must recognize commands by their names"));
+
+    /** The values with which a forbidden directive only turns its feature off. */
+    private static final Map<String, List<String>> OFF =
+            Map.of("save", List.of("", "\"\""), "maxmemory", List.of("0"), "activedefrag", List.of("no"));
+
+    private final Map<String, String> directives = new LinkedHashMap<>();
+
+    /** Returns why a directive cannot have a value, if it cannot. */
+    static Optional<String> objection(String name, String value) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        if (OFF.getOrDefault(lowerCase, List.of()).contains(value)) {
+            return Optional.empty();
+        }
+        return RULES.stream()
+                .filter(rule -> rule.names.matcher(lowerCase).matches())
+                .map(Rule::reason)
+                .findFirst();
+    }
+
+    /** Returns whether the simulation applies a directive itself, instead of passing it to the server. */
+    static boolean isSimulated(String name) {
+        return name.equalsIgnoreCase("appendonly") || name.equalsIgnoreCase("appendfsync");
+    }
+
+    void put(String name, String value) {
+        if (!name.matches("[\\w-]+") || value.contains("\n") || value.contains("\r")) {
+            throw new IllegalArgumentException(
+                    "A setting must be one directive of redis.conf and its value on one line, but its name is '" + name + "'.");
+        }
+        objection(name, value).ifPresent(reason -> {
+            throw new IllegalArgumentException("The setting " + name + " is not supported, because " + reason + ".");
+        });
+        String key = name.toLowerCase(Locale.ROOT);
+        List<String> choices = key.equals("appendonly") ? List.of("yes", "no") : List.of("always", "everysec", "no");
+        if (isSimulated(key) && !choices.contains(value)) {
+            throw new IllegalArgumentException(
+                    "The setting " + name + " must be one of " + choices + ", but is '" + value + "'.");
+        }
+        directives.put(key, value);
+    }
+
+    boolean isPersistent() {
+        return "yes".equals(directives.get("appendonly"));
+    }
+
+    /** Returns the time between two syncs of the append-only file. Without syncs, Linux writes data back after 30 s. */
+    long syncIntervalMicros() {
+        return switch (directives.getOrDefault("appendfsync", "everysec")) {
+            case "always" -> 0;
+            case "everysec" -> 1_000_000;
+            default -> 30_000_000;
+        };
+    }
+
+    Optional<String> password() {
+        return Optional.ofNullable(directives.get("requirepass")).map(value -> value.replaceAll("^\"(.*)\"$", "$1"));
+    }
+
+    /** Returns the real server's redis.conf. */
+    String toText() {
+        StringBuilder text = new StringBuilder(FIXED);
+        directives.forEach((name, value) -> {
+            if (!isSimulated(name)) {
+                text.append(name).append(' ').append(value.isEmpty() ? "\"\"" : value).append('\n');
+            }
+        });
+        return text.toString();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.ariadne.sim.redis;
+
+import dev.ariadne.sim.lockstep.ServerException;
+import java.util.Optional;
+
+/** Rejects the commands that would leave the simulation, or whose results would not follow the seed. */
+final class UnsupportedCommands {
+    private static final String PERSISTENCE = "declare persistence with setting(\"appendonly\", \"yes\")";
+
+    private UnsupportedCommands() {}
+
+    /** @param sender the name of the client's machine */
+    static void check(Command command, boolean isInTransaction, String sender) throws ServerException {
+        Optional<String> reason = objection(command, isInTransaction);
+        if (reason.isPresent()) {
+            throw new ServerException(
+                    ServerException.Reason.NOT_SIMULATED,
+                    "The Redis command " + command + " from " + sender + " is not supported, because " + reason.get() + ".");
+        }
+    }
+
+    private static Optional<String> objection(Command command, boolean isInTransaction) {
+        String subcommand = command.keyword(1);
+        return switch (command.name()) {
+            case "SAVE", "BGSAVE", "BGREWRITEAOF", "WAITAOF" ->
+                Optional.of("snapshots and real syncs are not simulated; " + PERSISTENCE);
+            case "REPLICAOF", "SLAVEOF", "SYNC", "PSYNC", "REPLCONF", "FAILOVER", "MIGRATE" ->
+                Optional.of("connections between servers are not simulated");
+            case "SHUTDOWN" -> Optional.of("the simulation controls the process; call machine().stop() in the test");
+            case "MEMORY" ->
+                when(
+                        !subcommand.equals("USAGE") && !subcommand.equals("HELP"),
+                        "its result depends on the allocator and on background threads");
+            case "INFO" -> when(isInTransaction, "its result inside MULTI would describe the real computer");
+            case "CONFIG" ->
+                subcommand.equals("SET")
+                        ? configObjection(command)
+                        : when(subcommand.equals("REWRITE"), "the test owns the configuration; call setting() there");
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> configObjection(Command command) {
+        for (int i = 2; i < command.words().size(); i += 2) {
+            Optional<String> reason = Settings.isSimulated(command.word(i))
+                    ? Optional.of("persistence cannot change during a run; " + PERSISTENCE)
+                    : Settings.objection(command.word(i), command.word(i + 1));
+            if (reason.isPresent()) {
+                return reason;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> when(boolean condition, String reason) {
+        return condition ? Optional.of(reason) : Optional.empty();
+    }
+}
