@@ -35,6 +35,7 @@
     <module>sim/kafka</module>
     <module>checker</module>
     <module>sim/lockstep</module>
+    <module>sim/postgres</module>
     <module>sim/redis</module>
     <module>scenarios</module>
   </modules>

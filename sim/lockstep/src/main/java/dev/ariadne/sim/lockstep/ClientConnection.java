@@ -5,6 +5,7 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -20,6 +21,8 @@ public final class ClientConnection {
     /** The {@link Activity#id} of this connection. */
     private final long id;
 
+    private final long acceptedAt;
+
     final ArrayDeque<ByteBuffer> output = new ArrayDeque<>();
     boolean isClosed;
     boolean isReset;
@@ -29,6 +32,7 @@ public final class ClientConnection {
         this.protocol = protocol;
         this.server = server;
         this.client = client;
+        acceptedAt = world.now();
         id = ((long) client << 16 | clientPort) << 32 | ((long) server << 16 | serverPort);
     }
 
@@ -50,6 +54,11 @@ public final class ClientConnection {
         }
     }
 
+    /** Returns whether neither side has ended the connection. */
+    public boolean isOpen() {
+        return !isClosed;
+    }
+
     /** Closes the connection after the queued data. */
     public void close() {
         isClosed = true;
@@ -64,9 +73,27 @@ public final class ClientConnection {
 
     /** Returns the client's sends on this connection in a traced run. */
     public Sends sends(Chronicle chronicle) {
-        return new Sends(chronicle.activities().stream()
-                .filter(activity -> activity.id() == id && activity.kind() == Activity.Kind.REQUEST)
+        return new Sends(clientActivities(chronicle).stream()
+                .filter(activity -> activity.kind() == Activity.Kind.REQUEST)
                 .toList());
+    }
+
+    /** Returns all activities of the client's end of this connection in a traced run. */
+    public List<Activity> clientActivities(Chronicle chronicle) {
+        List<Activity> own = new ArrayList<>();
+        for (Activity activity : chronicle.activities()) {
+            if (activity.id() != id || activity.machine() != client) {
+                continue;
+            }
+            if (activity.kind() == Activity.Kind.CONNECT) { // earlier and later connections can have the same port
+                if (activity.time() > acceptedAt) {
+                    break;
+                }
+                own.clear();
+            }
+            own.add(activity);
+        }
+        return own;
     }
 
     /** The sends of one client connection, each with its source line. */
@@ -75,7 +102,7 @@ public final class ClientConnection {
          * Returns the send that contained a byte, or null if it was not recorded.
          *
          * @param position the offset of the byte in the client's stream
-         * @param receivedAt when the server received the byte, because a later connection can reuse the port
+         * @param receivedAt when the server received the byte
          */
         public @Nullable Activity containing(long position, long receivedAt) {
             for (int i = activities.size() - 1; i >= 0; i--) {

@@ -1,0 +1,180 @@
+package dev.ariadne.sim.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ariadne.sim.lockstep.RealServer;
+import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.lockstep.UnixChannel;
+import dev.ariadne.sim.lockstep.Watchdog;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.IntConsumer;
+
+/** One backend process, which runs only during {@link #takeTurn}. {@code gate.c} is the other half of the protocol. */
+final class Backend {
+    static final int SIGINT = 2;
+    static final int SIGTERM = 15;
+
+    /** A backend never waits for its client to read, so this bounds the memory for one response. */
+    private static final int OUTPUT_BYTES_MAX = 256 << 20;
+
+    /** The user of a backend. */
+    interface Owner {
+        /** Receives the output of a turn. It must not cause turns. */
+        void output(byte[] data) throws IOException;
+
+        /** Is called when the backend has exited. */
+        void exited();
+
+        /** Describes the backend's current work, such as {@code the statement "select 1"}. */
+        String task();
+    }
+
+    final int pid;
+    private final String serverName;
+    private final Cluster cluster;
+    private final Owner owner;
+    private final UnixChannel channel;
+    private final ByteArrayOutputStream input = new ByteArrayOutputStream();
+
+    private int signal;
+    private boolean hasHungUp;
+    private boolean isDue;
+    private boolean hasExited;
+    private long deadline = RealServer.NEVER;
+    private String waitEvent = "";
+
+    Backend(String serverName, Cluster cluster, int pid, Owner owner) throws IOException {
+        this.serverName = serverName;
+        this.cluster = cluster;
+        this.pid = pid;
+        this.owner = owner;
+        if (!cluster.postmaster().isAlive()) {
+            throw cluster.postmaster().failure("has exited");
+        }
+        channel = UnixChannel.connect(cluster.socket());
+    }
+
+    // These calls take effect in the next turn.
+
+    void write(byte[] data) {
+        input.writeBytes(data);
+        isDue = true;
+    }
+
+    /** Ends the client's stream. As in production, a backend that waits for a lock does not notice this until it has the lock. */
+    void hangUp() {
+        hasHungUp = true;
+        isDue = true;
+    }
+
+    void signal(int number) {
+        signal = number;
+        isDue = true;
+    }
+
+    /** Notes that another backend has sent this one a signal. */
+    void wake() {
+        isDue = true;
+    }
+
+    boolean isDue() {
+        return isDue;
+    }
+
+    boolean hasExited() {
+        return hasExited;
+    }
+
+    /** Returns the monotonic time at which the backend needs a turn. */
+    long deadline() {
+        return deadline;
+    }
+
+    /** Returns PostgreSQL's name for what the backend waits for, such as "ClientRead" or "transactionid". */
+    String waitEvent() {
+        return waitEvent;
+    }
+
+    /** Runs the new process until it first waits. */
+    void start(long seed, ServerClock clock, IntConsumer onSignal) throws IOException {
+        run(longs(0, pid, seed, clock.monotonicMicros(), clock.epochMicros()).flip(), onSignal);
+    }
+
+    /** Runs the process until it waits or exits, and reports the process ID of each backend that it signals. */
+    void takeTurn(ServerClock clock, IntConsumer onSignal) throws IOException {
+        int length = input.size();
+        ByteBuffer turn = longs(length, clock.monotonicMicros(), clock.epochMicros(), signal, hasHungUp ? 1 : 0, length);
+        turn.put(input.toByteArray()).flip();
+        input.reset();
+        signal = 0;
+        isDue = false;
+        run(turn, onSignal);
+    }
+
+    private void run(ByteBuffer turn, IntConsumer onSignal) throws IOException {
+        Watchdog watchdog = new Watchdog(() -> serverName + " did not finish " + owner.task());
+        channel.write(turn, watchdog);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        for (boolean isRunning = true; isRunning; ) {
+            ByteBuffer header = read(8, watchdog);
+            int type = header.getInt();
+            ByteBuffer payload = read(header.getInt(), watchdog);
+            switch (type) {
+                case 'O' -> output.writeBytes(payload.array());
+                case 'S' -> onSignal.accept(payload.getInt());
+                case 'W' -> {
+                    deadline = payload.getLong();
+                    waitEvent = UTF_8.decode(payload).toString();
+                    isRunning = false;
+                }
+                case 'X' -> {
+                    close();
+                    isRunning = false;
+                }
+                case 'R' -> throw rejection(UTF_8.decode(payload).toString());
+                default -> throw cluster.postmaster().failure("was started without Ariadne's native library");
+            }
+            if (output.size() > OUTPUT_BYTES_MAX) {
+                throw rejection("returns more than " + (OUTPUT_BYTES_MAX >> 20) + " MB at once");
+            }
+        }
+        if (Unsupported.isWaitForOtherProcess(waitEvent)) {
+            throw rejection("waits for the server's background processes (" + waitEvent + ")");
+        }
+        if (output.size() > 0) {
+            owner.output(output.toByteArray());
+        }
+        if (hasExited) {
+            owner.exited();
+        }
+    }
+
+    private ByteBuffer read(int length, Watchdog watchdog) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
+        if (!channel.read(buffer, watchdog)) {
+            throw cluster.postmaster().failure("crashed during " + owner.task());
+        }
+        return buffer.flip();
+    }
+
+    private ServerException rejection(String reason) {
+        return Unsupported.rejection(serverName, owner.task(), reason);
+    }
+
+    private static ByteBuffer longs(int spareBytes, long... values) {
+        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * values.length + spareBytes).order(ByteOrder.nativeOrder());
+        for (long value : values) {
+            buffer.putLong(value);
+        }
+        return buffer;
+    }
+
+    /** Forgets a process that has exited or was killed. */
+    void close() throws IOException {
+        hasExited = true;
+        channel.close();
+    }
+}

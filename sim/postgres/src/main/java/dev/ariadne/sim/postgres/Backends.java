@@ -1,0 +1,100 @@
+package dev.ariadne.sim.postgres;
+
+import dev.ariadne.sim.lockstep.RealServer;
+import java.io.IOException;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Schedules the backends of a cluster. One runs at a time, and the seed chooses among those that have work. */
+final class Backends {
+    /** The postmaster and its helpers have smaller simulated process IDs. */
+    private static final int FIRST_PID = 1001;
+
+    private final String serverName;
+    private final Cluster cluster;
+    private final Supplier<ServerClock> clock;
+    private final RandomGenerator random;
+    private final TreeMap<Integer, Backend> running = new TreeMap<>();
+    private int nextPid = FIRST_PID;
+
+    Backends(String serverName, Cluster cluster, Supplier<ServerClock> clock, RandomGenerator random) {
+        this.serverName = serverName;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Starts a backend, which then waits for a startup message. */
+    Backend open(Backend.Owner owner) throws IOException {
+        Backend backend = new Backend(serverName, cluster, nextPid++, owner);
+        running.put(backend.pid, backend);
+        backend.start(random.nextLong(), clock.get(), this::wake);
+        return backend;
+    }
+
+    @Nullable
+    Backend find(int pid) {
+        return running.get(pid);
+    }
+
+    /** Gives turns until every backend waits. */
+    void settle() throws IOException {
+        while (true) {
+            running.values().removeIf(Backend::hasExited);
+            List<Backend> due = running.values().stream().filter(Backend::isDue).toList();
+            if (due.isEmpty()) {
+                return;
+            }
+            due.get(due.size() == 1 ? 0 : random.nextInt(due.size())).takeTurn(clock.get(), this::wake);
+        }
+    }
+
+    private void wake(int pid) {
+        Backend backend = running.get(pid);
+        if (backend != null) {
+            backend.wake();
+        }
+    }
+
+    long deadline() {
+        long first = RealServer.NEVER;
+        for (Backend backend : running.values()) {
+            first = Math.min(first, backend.deadline());
+        }
+        return first;
+    }
+
+    /** Runs the timers that are due, in the order of their deadlines. The first of two deadlocked backends to time out is the victim. */
+    void runTimers() throws IOException {
+        for (long next = deadline(); next <= clock.get().monotonicMicros(); next = deadline()) {
+            for (Backend backend : running.values()) {
+                if (backend.deadline() == next) {
+                    backend.wake();
+                }
+            }
+            settle();
+        }
+    }
+
+    /** Ends all sessions as a fast shutdown does, and then shuts the cluster down. */
+    void stop() throws IOException {
+        running.values().forEach(backend -> backend.signal(Backend.SIGTERM));
+        settle();
+        cluster.stop();
+    }
+
+    /** Kills the cluster's processes. The owners of the backends are not notified. */
+    void kill() throws IOException {
+        try {
+            cluster.kill();
+        } finally {
+            for (Backend backend : running.values()) {
+                backend.close();
+            }
+            running.clear();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.ariadne.sim.postgres;
+
+import dev.ariadne.sim.lockstep.ClientConnection;
+import dev.ariadne.sim.lockstep.RealServer;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Serves one simulated connection. It does the postmaster's part of the protocol, and then passes all bytes to and from a backend. */
+final class ClientSession implements RealServer.Session, Backend.Owner, Conversation.Listener {
+    private static final byte[] NO_ENCRYPTION = {'N'};
+    private static final Set<String> FALSE = Set.of("false", "off", "no", "0");
+
+    private final PostgresServer server;
+    private final ClientConnection client;
+    private final MessageStream requests = new MessageStream(true);
+    private final Conversation conversation;
+
+    /** The statements and events that the output in progress reports. */
+    private final List<Object> reported = new ArrayList<>();
+
+    private @Nullable Backend backend;
+    private boolean hasCommittedWrites;
+
+    ClientSession(PostgresServer server, ClientConnection client) {
+        this.server = server;
+        this.client = client;
+        conversation = new Conversation(server::worldNanos, this);
+    }
+
+    @Override
+    public void receive(byte[] data) throws IOException {
+        requests.add(data, data.length);
+        for (Message message; (message = requests.next()) != null; ) {
+            String sql = conversation.request(message);
+            if (sql != null) {
+                Unsupported.check(server.name(), sql);
+            }
+            if (message.type == Message.STARTUP) {
+                startUp(message.fromStart());
+            } else if (backend != null) {
+                backend.write(message.encode());
+            }
+        }
+        if (requests.isMalformed() && backend != null) {
+            backend.hangUp();
+        } else if (requests.isMalformed()) {
+            client.close();
+        }
+        server.backends().settle();
+    }
+
+    private void startUp(Message message) throws IOException {
+        try {
+            if (message.requestsEncryption()) {
+                output(NO_ENCRYPTION);
+            } else if (message.readInt() == Message.CANCEL_REQUEST) {
+                server.cancel(message.readInt(), message.readRest());
+                client.close();
+            } else {
+                connect(message, message.readParameters());
+            }
+        } catch (BufferUnderflowException e) {
+            client.close();
+        }
+    }
+
+    private void connect(Message startup, Map<String, String> parameters) throws IOException {
+        if (!FALSE.contains(parameters.getOrDefault("replication", "false"))) {
+            throw Unsupported.rejection(server.name(), "a replication connection", "needs a WAL sender");
+        }
+        server.createRoleIfMissing(parameters.getOrDefault("user", ""));
+        backend = server.open(this);
+        backend.write(startup.encode());
+    }
+
+    /** Cancels the current statement if the key is this session's. */
+    void cancel(byte[] key) {
+        if (backend != null && Arrays.equals(key, conversation.cancelKey())) {
+            backend.signal(Backend.SIGINT);
+        }
+    }
+
+    @Override
+    public void hangUp() throws IOException {
+        if (backend != null) {
+            backend.hangUp();
+            server.backends().settle();
+        }
+    }
+
+    @Override
+    public void output(byte[] data) {
+        conversation.response(data, data.length);
+        client.send(data, () -> reported.stream().map(Object::toString).collect(Collectors.joining("; ")));
+        reported.clear();
+        if (hasCommittedWrites && backend != null && client.isOpen() && server.lostCommitResponse().strikes()) {
+            client.reset();
+            backend.hangUp();
+        }
+        hasCommittedWrites = false;
+    }
+
+    @Override
+    public void exited() {
+        client.close();
+        if (backend != null) {
+            server.forget(backend);
+        }
+    }
+
+    @Override
+    public String task() {
+        Statement current = conversation.current();
+        return current == null ? "a request" : current.task();
+    }
+
+    @Override
+    public void completed(Statement statement) {
+        reported.add(statement);
+        server.history().add(statement);
+    }
+
+    @Override
+    public void transactionEnded(List<Statement> statements, boolean isCommitted, long position) {
+        hasCommittedWrites |= isCommitted && statements.stream().anyMatch(Statement::hasWritten);
+        server.history().add(client, statements, isCommitted, position);
+    }
+
+    @Override
+    public void noted(String text) {
+        reported.add(text);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.ariadne.sim.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A superuser's session that bypasses the simulated network, for the test and for preparing a cluster. No time passes during its queries. */
+final class DirectSession implements Backend.Owner {
+    private final String serverName;
+    private final Backends backends;
+    private final Backend backend;
+    private final MessageStream responses = new MessageStream(false);
+
+    private String sql = "(connect)";
+    private List<List<@Nullable String>> rows = new ArrayList<>();
+    private @Nullable String error;
+    private boolean isReady;
+
+    DirectSession(String serverName, Backends backends, String database) throws IOException {
+        this.serverName = serverName;
+        this.backends = backends;
+        backend = backends.open(this);
+        exchange(Message.startup("postgres", database));
+    }
+
+    boolean isOpen() {
+        return !backend.hasExited();
+    }
+
+    /**
+     * Runs statements, and returns the rows of the last one that returns rows.
+     *
+     * @throws IllegalStateException if a statement fails or would have to wait
+     */
+    List<List<@Nullable String>> query(String statements) throws IOException {
+        if (statements.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("SQL must not contain the character NUL.");
+        }
+        Unsupported.check(serverName, statements);
+        sql = statements;
+        exchange(Message.query(statements));
+        return rows;
+    }
+
+    private void exchange(byte[] request) throws IOException {
+        rows = new ArrayList<>();
+        error = null;
+        isReady = false;
+        backend.write(request);
+        backends.settle();
+        if (!isReady && isOpen()) {
+            String event = backend.waitEvent();
+            backend.signal(Backend.SIGTERM);
+            backends.settle();
+            throw new IllegalStateException("On " + serverName + ", " + task() + " would wait (" + event
+                    + "), but no time passes during the test's own statements. Run it in a client instead.");
+        } else if (error != null) {
+            throw new IllegalStateException("On " + serverName + ", " + task() + " failed with " + error);
+        }
+    }
+
+    void close() throws IOException {
+        backend.hangUp();
+        backends.settle();
+    }
+
+    @Override
+    public void output(byte[] data) {
+        responses.add(data, data.length);
+        for (Message message; (message = responses.next()) != null; ) {
+            switch (message.type) {
+                case 'T' -> rows = new ArrayList<>();
+                case 'D' -> rows.add(texts(message));
+                case 'E' -> error = message.readError();
+                case 'Z' -> isReady = true;
+                default -> {}
+            }
+        }
+    }
+
+    private static List<@Nullable String> texts(Message row) {
+        List<@Nullable String> texts = new ArrayList<>();
+        for (byte[] value : row.readValues()) {
+            texts.add(value == null ? null : new String(value, UTF_8));
+        }
+        return texts;
+    }
+
+    @Override
+    public void exited() {}
+
+    @Override
+    public String task() {
+        return Statement.task(sql);
+    }
+}

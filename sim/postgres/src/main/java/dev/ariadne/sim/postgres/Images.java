@@ -1,0 +1,135 @@
+package dev.ariadne.sim.postgres;
+
+import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Prepares the clusters from which runs start, once in a JVM. Each run needs a fresh copy of a whole cluster, because transaction IDs and
+ * OIDs are visible to clients and are shared by all databases of a cluster.
+ */
+final class Images {
+    private static final Schema.Recipe EMPTY = new Schema.Scripts(List.of());
+    private static final ServerClock START = new ServerClock(0, Bridge.START_EPOCH_MICROS);
+    private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
+    private static final int LOG_LINES = 12;
+
+    private record Key(Installation installation, Schema.Recipe recipe) {}
+
+    private static final Map<Key, Cluster> prepared = new HashMap<>();
+
+    /** A preparation that has failed is not repeated for each seed. */
+    private static final Map<Key, ServerException> failures = new HashMap<>();
+
+    private Images() {}
+
+    /** Returns a cluster that is shut down, and whose database "app" has the given contents. */
+    static synchronized Cluster of(Installation installation, Schema.Recipe recipe) throws IOException {
+        Key key = new Key(installation, recipe);
+        ServerException failure = failures.get(key);
+        if (failure != null) {
+            throw failure;
+        }
+        Cluster image = prepared.get(key);
+        if (image == null) {
+            try {
+                image = prepare(installation, recipe);
+            } catch (ServerException e) {
+                failures.put(key, e);
+                throw e;
+            }
+            prepared.put(key, image);
+        }
+        return image;
+    }
+
+    private static Cluster prepare(Installation installation, Schema.Recipe recipe) throws IOException {
+        if (recipe.equals(EMPTY)) {
+            Cluster cluster = Cluster.initialize(installation);
+            // Each database adds 300 files to the copy of every run, so "app" replaces "postgres".
+            runScripts(
+                    cluster,
+                    "template1",
+                    List.of(
+                            "create role app superuser login",
+                            "alter database postgres rename to app",
+                            "alter database app owner to app"));
+            return cluster;
+        } else if (recipe instanceof Schema.Scripts scripts) {
+            Cluster cluster = of(installation, EMPTY).copy();
+            runScripts(cluster, PostgresServer.DATABASE, scripts.texts());
+            return cluster;
+        }
+        return migrate(of(installation, EMPTY), (Schema.Migration) recipe);
+    }
+
+    private static void runScripts(Cluster cluster, String database, List<String> scripts) throws IOException {
+        String name = "PostgreSQL";
+        Backends backends = new Backends(name, cluster, () -> START, Draws.of(0, "postgres.schema"));
+        cluster.start(name, new Settings(), START.epochMicros());
+        try {
+            DirectSession session = new DirectSession(name, backends, database);
+            for (String script : scripts) {
+                session.query(script);
+            }
+            backends.stop();
+        } catch (IllegalStateException e) {
+            throw failure(String.valueOf(e.getMessage()));
+        } finally {
+            backends.kill();
+        }
+    }
+
+    private static Cluster migrate(Cluster empty, Schema.Migration migration) throws ServerException {
+        List<Cluster> result = new ArrayList<>();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(migration.classes());
+        try {
+            Violation violation = Sim.play(sim -> result.add(migrate(sim, empty, migration)), 0, Budget.USUAL, new Trace())
+                    .violation();
+            if (violation != null) {
+                throw failure(violation.detail());
+            }
+            return result.get(0);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private static Cluster migrate(Sim sim, Cluster empty, Schema.Migration migration) {
+        Bridge<PostgresServer> database = PostgresServer.add(sim, "db", empty);
+        sim.awaitReady();
+        Machine program = sim.machine("migration");
+        program.main(migration.mainClass(), migration.arguments().toArray(String[]::new));
+        sim.runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
+        if (program.exitStatus().orElse(-1) != 0) {
+            String outcome = program.isUp()
+                    ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
+                    : " exited with status " + program.exitStatus().orElseThrow() + ".";
+            List<String> lines = program.log().lines().filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*")).toList();
+            throw sim.fail(migration.mainClass() + outcome
+                    + lines.stream()
+                            .skip(Math.max(0, lines.size() - LOG_LINES))
+                            .map(line -> "\n  " + line)
+                            .collect(Collectors.joining()));
+        }
+        return database.call(PostgresServer::stopAndCopy);
+    }
+
+    private static ServerException failure(String detail) {
+        return new ServerException(ServerException.Reason.FAILED, "The schema could not be prepared. " + detail);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.ariadne.sim.postgres;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.MachineFault;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A machine that runs the real PostgreSQL server. Programs on other machines connect to its {@link #url} with their usual driver and pool, and
+ * with any user name and password.
+ *
+ * <pre>{@code
+ * Postgres db = Postgres.on(sim, "db", Schema.resources("schema.sql"));
+ * sim.clients(3, client -> pay(db.url(), client.id()));
+ * sim.run(Faults.of(CRASH, PARTITION).plus(db.lostCommitResponse()));
+ * assertThat(db.queryLong("select count(*) from payment")).isEqualTo(3);
+ * }</pre>
+ *
+ * <p>The order of statements, lock waits, timeouts, the clock and random values all follow the seed. The server must be installed; the system
+ * property {@code sim.postgres} selects an installation by its bin folder.
+ */
+public final class Postgres {
+    private final Bridge<PostgresServer> bridge;
+
+    private Postgres(Bridge<PostgresServer> bridge) {
+        this.bridge = bridge;
+    }
+
+    /**
+     * Adds a server with the empty database "app". It starts when simulated time next passes.
+     *
+     * @param name the machine's host name
+     */
+    public static Postgres on(Sim sim, String name) {
+        return on(sim, name, Schema.sql());
+    }
+
+    /** Adds a server whose database "app" has the given contents. */
+    public static Postgres on(Sim sim, String name, Schema schema) {
+        try {
+            return new Postgres(PostgresServer.add(sim, name, Images.of(Installation.find(), schema.recipe)));
+        } catch (IOException e) {
+            throw sim.fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns a sentence that says what to install, or nothing if this computer can run PostgreSQL in a simulation. */
+    public static Optional<String> whyUnavailable() {
+        try {
+            Images.of(Installation.find(), Schema.sql().recipe);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Sets a configuration parameter, such as {@code deadlock_timeout}, before the server starts.
+     *
+     * @throws IllegalArgumentException if the value would make the server nondeterministic or reachable from outside
+     */
+    public Postgres setting(String name, String value) {
+        if (bridge.hasStarted()) {
+            throw new IllegalStateException(bridge.server().name()
+                    + " has already started. Call setting() before any query, and before simulated time passes.");
+        }
+        bridge.server().settings().put(name, value);
+        return this;
+    }
+
+    /** Returns the JDBC URL, such as {@code jdbc:postgresql://db/app}. */
+    public String url() {
+        return "jdbc:postgresql://" + machine().name() + "/" + PostgresServer.DATABASE;
+    }
+
+    /** Returns the machine, for example to restart it or to aim faults at it. */
+    public Machine machine() {
+        return bridge.machine();
+    }
+
+    /**
+     * Returns a fault for {@code Faults.plus}: the next transaction that has changed rows commits, and its connection is then reset before the
+     * client receives the response.
+     */
+    public MachineFault lostCommitResponse() {
+        return bridge.server().lostCommitResponse();
+    }
+
+    /**
+     * Runs SQL as a superuser, and returns the rows as text, with null for NULL. The query bypasses the network and takes no simulated time. It
+     * works even while the machine is down, and then sees what a restart recovers.
+     *
+     * @throws IllegalStateException if the query fails or would wait for a lock
+     */
+    public List<List<@Nullable String>> query(String sql) {
+        if (bridge.server().isClosed()) {
+            throw new IllegalStateException(bridge.server().name() + " no longer exists, because its run has ended.");
+        }
+        return bridge.call(server -> server.query(sql));
+    }
+
+    /** Returns the first column of a {@link #query}. */
+    public List<@Nullable String> queryColumn(String sql) {
+        List<@Nullable String> column = new ArrayList<>();
+        query(sql).forEach(row -> column.add(row.get(0)));
+        return column;
+    }
+
+    /** Returns the result of a {@link #query} that must be a single integer. */
+    public long queryLong(String sql) {
+        List<List<@Nullable String>> rows = query(sql);
+        String value = rows.size() == 1 && rows.get(0).size() == 1 ? rows.get(0).get(0) : null;
+        if (value == null || !value.matches("-?\\d+")) {
+            throw new IllegalStateException("queryLong needs a single integer, but " + Statement.task(sql)
+                    + " returned " + Statement.clip(rows.toString(), 200) + ".");
+        }
+        return Long.parseLong(value);
+    }
+
+    /** Runs statements in the same way as {@link #query}, for example to insert test data. */
+    public void execute(String sql) {
+        query(sql);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.ariadne.sim.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ariadne.sim.machine.TestClasses;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The initial contents of a database. Equal schemas are prepared only once in a JVM, and each run starts from a copy of the result. The
+ * preparation is deterministic, so it can use {@code now()} and {@code random()}.
+ */
+public final class Schema {
+    /** The instructions. Equal recipes share one prepared cluster. */
+    sealed interface Recipe {}
+
+    record Scripts(List<String> texts) implements Recipe {}
+
+    record Migration(ClassLoader classes, String mainClass, List<String> arguments) implements Recipe {}
+
+    final Recipe recipe;
+
+    private Schema(Recipe recipe) {
+        this.recipe = recipe;
+    }
+
+    /** Returns a schema of SQL scripts. Each script can have several statements, and runs as one transaction. */
+    public static Schema sql(String... scripts) {
+        return new Schema(new Scripts(List.of(scripts)));
+    }
+
+    /**
+     * Returns a schema of {@linkplain #sql SQL scripts} on the class path, which run in the given order.
+     *
+     * @param paths such as {@code db/migration/V1__orders.sql}
+     */
+    public static Schema resources(String... paths) {
+        return sql(Stream.of(paths).map(Schema::read).toArray(String[]::new));
+    }
+
+    /**
+     * Returns a schema that a program creates, for example with Flyway or Liquibase. The program runs on a machine in a simulation of its own,
+     * where the database is {@code jdbc:postgresql://db/app}. It must exit with status 0.
+     */
+    public static Schema migration(Class<?> mainClass, String... arguments) {
+        return new Schema(
+                new Migration(TestClasses.origin(mainClass.getClassLoader()), mainClass.getName(), List.of(arguments)));
+    }
+
+    private static String read(String path) {
+        ClassLoader loader = TestClasses.defaultOrigin();
+        try (InputStream in = loader.getResourceAsStream(path.startsWith("/") ? path.substring(1) : path)) {
+            if (in == null) {
+                throw new IllegalArgumentException("The SQL script " + path
+                        + " is not on the class path. Give its path relative to a folder such as src/main/resources.");
+            }
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

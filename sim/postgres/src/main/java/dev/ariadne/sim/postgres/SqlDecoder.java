@@ -1,0 +1,51 @@
+package dev.ariadne.sim.postgres;
+
+import dev.ariadne.sim.world.ProtocolDecoder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows the data of a connection as statements and results, in the trace and on the page. */
+final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
+    private static final int TEXT_MAX = 1_000;
+
+    private final MessageStream requests = new MessageStream(true);
+    private final Conversation conversation = new Conversation(() -> 0, this);
+    private final List<String> parts = new ArrayList<>();
+
+    @Override
+    public String request(byte[] data, int length) {
+        requests.add(data, length);
+        for (Message message; (message = requests.next()) != null; ) {
+            conversation.request(message);
+        }
+        return takeText();
+    }
+
+    @Override
+    public String response(byte[] data, int length) {
+        conversation.response(data, length);
+        return takeText();
+    }
+
+    private String takeText() {
+        String text = Statement.clip(String.join("; ", parts), TEXT_MAX);
+        parts.clear();
+        return text;
+    }
+
+    @Override
+    public void sent(Statement statement) {
+        String text = statement.text();
+        parts.add(text.isEmpty() ? "(empty statement)" : text);
+    }
+
+    @Override
+    public void completed(Statement statement) {
+        parts.add(statement.result());
+    }
+
+    @Override
+    public void noted(String text) {
+        parts.add(text);
+    }
+}

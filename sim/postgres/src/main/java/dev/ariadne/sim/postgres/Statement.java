@@ -1,0 +1,129 @@
+package dev.ariadne.sim.postgres;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of a statement, and its result so far. */
+final class Statement {
+    private static final int ROWS_KEPT = 20;
+    private static final int ROWS_SHOWN = 3;
+    private static final int TEXT_MAX = 400;
+    private static final int VALUE_MAX = 60;
+    private static final Pattern WRITE_TAG = Pattern.compile("(INSERT \\d+|UPDATE|DELETE|MERGE|COPY) [1-9]\\d*|CALL|DO");
+    private static final Pattern WRITE_IN_WITH = Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
+
+    /** The text with placeholders. */
+    final String sql;
+
+    final List<Value> parameters;
+
+    /** The offset of the request in the client's stream. */
+    final long position;
+
+    final long receivedAt;
+
+    List<String> columns = List.of();
+
+    /** The first rows. */
+    final List<List<Value>> rows = new ArrayList<>();
+
+    private int rowCount;
+
+    /** The command tag, such as "UPDATE 1". A simple query with several statements has the last tag. */
+    String tag = "";
+
+    private boolean hasWritten;
+
+    @Nullable
+    String error;
+
+    long completedAt;
+
+    Statement(String sql, List<Value> parameters, long position, long receivedAt) {
+        this.sql = sql;
+        this.parameters = parameters;
+        this.position = position;
+        this.receivedAt = receivedAt;
+    }
+
+    void addRow(List<Value> row) {
+        if (rowCount++ < ROWS_KEPT) {
+            rows.add(row);
+        }
+    }
+
+    void addTag(String next) {
+        tag = next;
+        if (next.startsWith("SELECT")) {
+            hasWritten |= WRITE_IN_WITH.matcher(sql).matches();
+        } else if (!next.startsWith("COPY") || SqlToken.split(sql).stream().anyMatch(token -> token.is("stdin"))) {
+            hasWritten |= WRITE_TAG.matcher(next).matches();
+        }
+    }
+
+    /** Returns whether the statement is known to have changed rows. The writes of a function that a query calls are not visible here. */
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** Returns the statement on one line, with the values of its parameters. */
+    String text() {
+        StringBuilder text = new StringBuilder();
+        int end = 0;
+        for (SqlToken token : SqlToken.split(sql)) {
+            int index = token.parameter() - 1;
+            text.append(token.start() > end && end > 0 ? " " : "");
+            text.append(index >= 0 && index < parameters.size() ? clip(parameters.get(index).literal(), VALUE_MAX) : token.text());
+            end = token.end();
+        }
+        return clip(text.toString(), TEXT_MAX);
+    }
+
+    /** Returns the result on one line, such as {@code 1 row: id=1, balance=100}, {@code UPDATE 1} or the error. */
+    String result() {
+        if (error != null) {
+            return clip(error, TEXT_MAX);
+        } else if (rowCount == 0) {
+            return tag.startsWith("SELECT") ? "no rows" : tag.isEmpty() ? "done" : tag;
+        }
+        boolean isQuery = tag.isEmpty() || tag.startsWith("SELECT");
+        String shown = rows.stream().limit(ROWS_SHOWN).map(this::describe).collect(Collectors.joining("; "));
+        String head = !isQuery ? tag : rowCount + (rowCount == 1 ? " row" : " rows");
+        return clip(head + ": " + shown + (rowCount > ROWS_SHOWN ? "; ..." : ""), TEXT_MAX);
+    }
+
+    private String describe(List<Value> row) {
+        return IntStream.range(0, row.size())
+                .mapToObj(i -> (i < columns.size() ? columns.get(i) + "=" : "") + clip(row.get(i).text(), VALUE_MAX))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the statement and its result. */
+    @Override
+    public String toString() {
+        String text = text();
+        String result = result();
+        return text.equalsIgnoreCase(result) ? text : text + " -> " + result;
+    }
+
+    /** Names the statement in a sentence. */
+    String task() {
+        return "the statement \"" + text() + "\"";
+    }
+
+    static String task(String sql) {
+        return new Statement(sql, List.of(), 0, 0).task();
+    }
+
+    /** Puts a text on one line, and omits its middle if it is long. The end of a statement has the conditions. */
+    static String clip(String text, int length) {
+        String shortened = text.length() <= length
+                ? text
+                : text.substring(0, length / 2 - 2) + " ... " + text.substring(text.length() - length / 2 + 3);
+        return shortened.replaceAll("\\p{Cntrl}+", " ");
+    }
+}
