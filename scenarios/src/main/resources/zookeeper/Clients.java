@@ -138,7 +138,10 @@ public final class Clients implements Task {
             }
         }
 
-        /** Often called a consistent read. It contacts the leader, but does not verify that it is still the leader. */
+        /**
+         * Calls ZooKeeper's {@code sync}, which is often used before a consistent read. It contacts the leader, but
+         * does not verify that this node is still the leader.
+         */
         private void sync(String path) throws Exception {
             CountDownLatch answered = new CountDownLatch(1);
             int[] code = new int[1];

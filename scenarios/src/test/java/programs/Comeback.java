@@ -28,7 +28,8 @@ final class Comeback {
     private static final long PAUSE_NANOS = 4_000 * MILLI;
 
     /**
-     * A timeout is needed because the first leader may lack entries that the second committed, and never be elected.
+     * The timeout of a step. It is needed because the first leader may lack entries that the second committed, and then
+     * cannot be re-elected.
      */
     private static final long PATIENCE_NANOS = 15_000 * MILLI;
 

@@ -19,7 +19,10 @@ class RaftStepsTest {
     /** The maximum number of attempts to get the required leader elected, or to complete a write. */
     private static final int TRIES = 30;
 
-    /** More than the number of elections before the old leader is re-elected, each of which also appends an entry. */
+    /**
+     * The number of writes. It exceeds the number of elections before the old leader is re-elected, each of which also
+     * appends an entry.
+     */
     private static final int WRITES = 40;
 
     /** Several rounds are needed, because a deposed leader may step down before the query arrives. */

@@ -137,7 +137,7 @@ public final class BenchCommand implements Callable<Integer> {
     private int checker() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         new TransactionTable(out).print(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
-        new FacadeTable(out).print(); // before Clojure has started
+        new FacadeTable(out).print(); // measure this first, before anything else has started Clojure
         CheckerTable table = new CheckerTable(out);
         if (histories == null) {
             out.println("no recorded histories: pass their directory with --histories");

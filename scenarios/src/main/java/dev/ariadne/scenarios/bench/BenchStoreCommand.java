@@ -119,7 +119,10 @@ final class BenchStoreCommand implements Callable<Integer> {
         }
     }
 
-    /** Also runs when the process is terminated. Its nodes end with it, and may still be writing. */
+    /**
+     * Deletes the data directory. This also runs when the process is terminated, and the nodes may then still be
+     * writing.
+     */
     private static void delete(Path directory) {
         for (int i = 0; i < DELETIONS_MAX && Files.exists(directory); i++) {
             try {

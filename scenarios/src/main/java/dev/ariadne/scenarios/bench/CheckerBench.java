@@ -16,16 +16,20 @@ import org.jspecify.annotations.Nullable;
  * Measures the calling thread's processor time for checking an in-memory history, without producing a linearization.
  */
 final class CheckerBench {
-    /** Long enough for the clock's resolution, and short enough for a whole table. */
+    /**
+     * The duration of one sample. It is long enough for the clock's resolution, and short enough to print a whole
+     * table.
+     */
     private static final long SAMPLE_NANOS = 2_000_000;
 
     private static final int SAMPLES = 11;
 
-    /** A cell that has taken this long is not measured again. */
+    /** The time limit for one cell of the table. A measurement that has taken this long is not repeated. */
     private static final long CELL_NANOS = 1_000_000_000;
 
     /**
-     * Warm-up repetitions for code that the JVM compiles only for a history of that size. A time limit also applies.
+     * The number of warm-up runs for each history, because the JVM compiles some code only once it meets a history of
+     * that size. A time limit also applies.
      */
     private static final int WARM_UP_TIMES = 150;
 

@@ -27,7 +27,9 @@ final class DirectoryWatch implements Closeable {
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** The intervals in which each node had an unfinished snapshot, from the preceding poll to the following one. */
+    /**
+     * The intervals in which each node had an unfinished snapshot. Each is extended to the polls before and after it.
+     */
     private final Map<Integer, List<TimeInterval>> snapshots = new TreeMap<>();
 
     private long bytes;

@@ -33,8 +33,8 @@ final class FacadeTable {
     }
 
     /**
-     * Prints a row for each search. The first row includes Clojure's start-up, unless this JVM has already used
-     * Clojure.
+     * Prints a row for each of the Clojure search algorithms. The first row includes the time to start Clojure, unless
+     * this JVM has already started it.
      */
     void print() {
         out.printf(Locale.ROOT, "%-58s %16s %16s%n", "Clojure, 100 operations, time of day", "first call", "warm call");

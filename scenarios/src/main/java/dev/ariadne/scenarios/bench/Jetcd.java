@@ -55,7 +55,7 @@ final class Jetcd {
         return (leader, clients) -> {
             Thread thread = Thread.currentThread();
             ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(client.getClassLoader()); // jetcd loads its components through it
+            thread.setContextClassLoader(client.getClassLoader()); // jetcd finds its components through this loader
             try {
                 return connect(leader, clients, method, arguments);
             } catch (ReflectiveOperationException | LinkageError e) {

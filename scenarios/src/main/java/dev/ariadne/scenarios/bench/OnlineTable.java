@@ -29,7 +29,10 @@ final class OnlineTable {
 
     private static final long STEP_BUDGET_TO_REMEMBER = 1_000_000_000;
 
-    /** Enough operations for a stable measurement, and few enough for a whole table. */
+    /**
+     * The number of operations per history. It is enough for a stable measurement, and small enough to print a whole
+     * table.
+     */
     private static final int OPERATIONS = 20_000;
 
     private static final int OPERATIONS_TO_REMEMBER = 500_000;
@@ -43,8 +46,8 @@ final class OnlineTable {
     }
 
     /**
-     * Prints a row for each number of clients, keys and values, with and without indeterminate operations, and the
-     * state retained for a long history.
+     * Prints a row for each combination of clients, keys and values, with and without indeterminate operations. Then
+     * prints the memory that a long history retains.
      */
     void print(boolean quick) {
         out.printf(Locale.ROOT, "%n%-58s %10s %16s%n", "online", "events", "each");

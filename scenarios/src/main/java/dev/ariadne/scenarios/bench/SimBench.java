@@ -93,7 +93,7 @@ final class SimBench {
         }
     }
 
-    /** The median of several measurements of the seeds from 1 on. */
+    /** Measures a range of seeds, starting at seed 1, several times, and returns the median. */
     Measured measure(Size size, int seeds, int times) {
         List<Measured> all = new ArrayList<>();
         for (int i = 0; i < times; i++) {

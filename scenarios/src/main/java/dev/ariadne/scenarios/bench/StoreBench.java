@@ -61,7 +61,10 @@ public final class StoreBench {
      */
     private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
 
-    /** The unmeasured time before each turn, in which the previous store finishes its deferred work. */
+    /**
+     * The unmeasured time before each store's turn, in which the previously measured store finishes its background
+     * work.
+     */
     private static final long LEAD_IN_NANOS = 150_000_000;
 
     private static final Duration START_MAX = Duration.ofSeconds(30);

@@ -73,7 +73,8 @@ final class StoreFigures {
     }
 
     /**
-     * Prints the ratio of a case's p50 to the duration of two syncs in the same round, if the case was measured.
+     * Prints a case's median latency as a multiple of the time that two disk syncs took in the same round. Prints
+     * nothing if the case was not measured.
      *
      * @param syncMillis the duration of one sync, for each round
      */

@@ -52,7 +52,7 @@ public final class StoreSoak {
     private final String nodeMain;
     private final PrintWriter out;
 
-    /** The latencies during or shortly after a snapshot on any node. */
+    /** The latencies of the responses during or shortly after a snapshot on any node. */
     private final Histogram beside = new Histogram(3);
 
     private final Histogram otherwise = new Histogram(3);

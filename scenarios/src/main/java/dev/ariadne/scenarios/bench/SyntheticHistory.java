@@ -27,7 +27,7 @@ record SyntheticHistory(
         int operations, int clients, int keys, int values, int crashedWrites, int staleAfter, boolean store) {
     static final int NEVER = Integer.MAX_VALUE;
 
-    /** Unique values, one register, no crashes. */
+    /** Returns the settings for one register with unique values and no crashed clients. */
     static SyntheticHistory register(int operations, int clients) {
         return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER, false);
     }
@@ -63,16 +63,16 @@ record SyntheticHistory(
         private final Recorder recorder = new Recorder();
         private final @Nullable Call[] open = new Call[clients];
 
-        /** By key: the value. */
+        /** The current value of each key. */
         private final @Nullable Object[] value = new Object[keys];
 
-        /** By key: the value of the write that completed last. */
+        /** For each key, the value of the write that completed last. */
         private final @Nullable Object[] written = new Object[keys];
 
-        /** By key: a value that was written before a completed write began. */
+        /** For each key, a value that a completed write has certainly replaced. */
         private final @Nullable Object[] replaced = new Object[keys];
 
-        /** By key and client: the value that the client last observed. */
+        /** For each key and client, the value that the client last observed. */
         private final @Nullable Object[] seen = new Object[keys * clients];
 
         private int asked;

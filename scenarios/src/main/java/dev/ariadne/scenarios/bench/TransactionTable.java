@@ -23,7 +23,10 @@ final class TransactionTable {
     private static final int SAMPLES = 15;
     private static final double WARM_UP_NANOS = 2e9;
 
-    /** Elle's processor time for the first check in a JVM, where measured; its own sources at commit ccdee6f, JDK 17. */
+    /**
+     * A history size, with Elle's CPU time for the first check in a JVM if that was measured. Elle was built from its
+     * commit ccdee6f and ran on JDK 17.
+     */
     private record Size(int transactions, String elleValid, String elleSkew) {}
 
     private static final List<Size> SIZES =

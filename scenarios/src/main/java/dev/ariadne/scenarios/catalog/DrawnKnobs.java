@@ -16,8 +16,9 @@ final class DrawnKnobs {
         int guards = draws.nextInt(4);
         boolean checksQuorum = (guards & 1) == 1;
         // Membership changes need PreVote. A node that does not know of its removal would otherwise depose leaders
-        // indefinitely (§6). CheckQuorum protects only nodes that have a leader. Without a leader, the removed node's
-        // term outruns the terms of the candidates, which, as in etcd, are not informed of the higher term.
+        // indefinitely (§6). CheckQuorum protects only nodes that have a leader. Without a leader, the removed node
+        // raises its term faster than the candidates raise theirs. As in etcd, no message informs them of the higher
+        // term.
         boolean preVotes = (guards & 2) == 2 || spares > 0;
         boolean lease = checksQuorum && draws.nextBoolean();
         Knobs knobs = Knobs.USUAL
@@ -49,7 +50,8 @@ final class DrawnKnobs {
     }
 
     /**
-     * Usually all nodes take snapshots at the same interval. Otherwise, some compact entries that others still send.
+     * Chooses how much the nodes' snapshot intervals differ. They are usually equal. If not, some nodes compact entries
+     * that others are still sending.
      */
     private static long spread(long seed) {
         Draws draws = Draws.of(seed, "knobs.spread");

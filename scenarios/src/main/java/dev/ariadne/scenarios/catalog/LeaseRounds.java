@@ -25,8 +25,8 @@ import java.util.List;
  *   <li>The leader is partitioned.
  *   <li>The leader is partitioned and paused, and finds old responses waiting when it resumes.
  *   <li>The leader transfers leadership, and is partitioned before it hears from its successor.
- *   <li>One follower loses contact with the leader but cannot win votes. It gets its chance when the other followers
- *       restart.
+ *   <li>One follower loses contact with the leader but cannot win votes. It can win an election once the other
+ *       followers have restarted.
  * </ul>
  */
 final class LeaseRounds {
@@ -91,7 +91,10 @@ final class LeaseRounds {
         others.forEach(node -> add(0, new Fault.Drift(node, DRIFT_PPM, durationNanos)));
     }
 
-    /** Sometimes duplicates the slow node's messages, so that they can be accepted after it has lost leadership. */
+    /**
+     * Sometimes duplicates the messages of the node with the slow clock, so that they can arrive after it has lost
+     * leadership.
+     */
     private void repeat(long durationNanos) {
         if (draws.nextInt(3) == 0) {
             LinkQuality repeating = LinkQuality.GOOD.withDuplicates(REPEATED, REPEATED_NANOS);

@@ -65,8 +65,8 @@ final class RewriteRounds {
     }
 
     /**
-     * The follower receives entries but not their commit index. The leader then resends from the last acknowledged
-     * entry.
+     * Makes the leader resend entries that the follower already has. The follower receives the entries but not their
+     * commit index, and the leader resends from the last acknowledged entry.
      */
     private void repeat(long at, Roles roles) {
         long uncommitted = election / 4 + draws.nextLong(election);
@@ -77,7 +77,10 @@ final class RewriteRounds {
         add(at + uncommitted + deaf, new Fault.Reset(roles.leader, roles.follower));
     }
 
-    /** Only the follower receives the leader's entries and then the rival's. Then the first leader is elected again. */
+    /**
+     * Makes two leaders overwrite the follower's log in turn. Only the follower receives the first leader's entries and
+     * then the rival's. The first leader is then elected again.
+     */
     private void overwrite(long at, Roles roles) {
         long asking = 2 * election + draws.nextLong(election);
         long away = asking + election / 2;

@@ -118,8 +118,8 @@ public enum Scenario implements PlanSource {
     private final ImmutableList<FaultKind> kinds;
 
     /**
-     * Returns the fault kinds that existed when the seed counts for the planted bugs were first measured. Adding a kind
-     * would change the run that each seed produces.
+     * Returns the fixed list of fault kinds that the scenarios use. Adding a kind would change the run that each seed
+     * produces.
      */
     private static FaultKind[] all() {
         return Stream.of(FaultKind.values())

@@ -43,7 +43,10 @@ public final class StandardSwarm {
     private static final int OPERATIONS_PER_MINUTE = 1_000;
     private static final int CLIENTS = 4;
 
-    /** Short enough that four clients always generate more than the 1,000 operations per minute that are needed. */
+    /**
+     * The mean pause between a client's operations. It is short enough that four clients always generate the 1,000
+     * operations per minute that are needed.
+     */
     private static final long MEAN_PAUSE_NANOS = 200_000_000L;
 
     private StandardSwarm() {}

@@ -107,7 +107,10 @@ public class Main implements Runnable {
         return spec;
     }
 
-    /** Runs the command. Where {@code --version} selects a ZooKeeper version, it prints Ariadne's version if it has no value. */
+    /**
+     * Runs the command. In commands where {@code --version} selects a ZooKeeper version, that option without a value
+     * prints Ariadne's version.
+     */
     private static int execute(ParseResult parsed) {
         ParseResult command = parsed;
         while (command.hasSubcommand()) {

@@ -36,7 +36,10 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes:%n",
         footer = "  0 passed, 1 a check failed, 2 usage error or the cluster cannot run on this computer.")
 final class TortureCommand implements Callable<Integer> {
-    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
+    /**
+     * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
+     * a terminal reliably before version 22.
+     */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
     private static final long PROGRESS_NANOS = 200_000_000;

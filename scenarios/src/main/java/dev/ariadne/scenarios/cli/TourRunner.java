@@ -12,7 +12,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 final class TourRunner {
     static final int PASSED = 0;
 
-    /** An assertion failed. This is not 1, because a JVM that cannot start exits with 1. */
+    /** The exit status for a failed assertion. It is not 1, because a JVM that cannot start exits with 1. */
     static final int FAILED = 10;
 
     private static final int NOT_RUN = 2;

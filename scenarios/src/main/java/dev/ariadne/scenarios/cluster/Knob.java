@@ -45,7 +45,10 @@ public enum Knob {
     OPERATION_MILLIS(3_000, 1, 3_600_000),
     /** The time that a client waits for a single reply. */
     ATTEMPT_MILLIS(400, 1, 3_600_000),
-    /** The point at which a storage job really executes, in percent of its hand-off. Must not change the hash. */
+    /**
+     * When a storage job's code executes, as a percentage of the job's hand-off delay. This setting must not change the
+     * hash.
+     */
     JOB_LAG_PERCENT(0, 0, 100),
     /** Whether buggify points in the code under test may trigger rare behaviour. */
     BUGGIFY(0, 0, 1),

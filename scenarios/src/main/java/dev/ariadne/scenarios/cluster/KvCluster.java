@@ -277,8 +277,8 @@ public final class KvCluster {
     }
 
     /**
-     * Returns whether a member was lost permanently or never started. Uses the address book of the running node with
-     * the highest applied index, if there is one.
+     * Returns whether a member was lost permanently or never started. The answer is based on the address book of the
+     * running node with the highest applied index, if any node is running.
      */
     public boolean isLost(int node) {
         if (!lost.contains(node)) {
@@ -325,7 +325,7 @@ public final class KvCluster {
 
     /**
      * Performs a real node's startup check: fails if a peer has recorded votes or acknowledgements that this node's
-     * disk lacks. The oracles report a failure of this check that no fault justifies.
+     * disk lacks. If the check fails although no fault has rolled the disk back, the oracles report a violation.
      */
     private void requireKept(RaftNode node) throws IOException {
         for (Map.Entry<Integer, KvServer> other : servers.entrySet()) {
@@ -413,8 +413,8 @@ public final class KvCluster {
         }
 
         /**
-         * Durability notifications (tickets) are delayed always or never, because one prompt ticket would also release
-         * all delayed ones.
+         * Decides whether a buggify point fires. Notifications that entries are durable are delayed either always or
+         * never in a run, because one prompt notification would also release all delayed ones.
          */
         private boolean buggify(String point) {
             return point.equals("raft.hold-ticket") ? knobs.get(Knob.LATE_TICKETS) == 1 : host.buggify(point);

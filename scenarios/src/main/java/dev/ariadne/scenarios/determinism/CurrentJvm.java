@@ -44,7 +44,7 @@ final class CurrentJvm implements RunEnvironment {
         try {
             verdict = runner.run(seed, trace);
         } catch (RuntimeException | AssertionError e) {
-            verdict = e.toString(); // the exception must be reproducible too
+            verdict = e.toString(); // a repeated run must throw the same exception too
         }
         return Fingerprint.of(seed, trace, verdict);
     }

@@ -31,7 +31,7 @@ final class DeterminismCheck {
         this.out = out;
     }
 
-    /** Runs the seeds for the first time, and returns a description of those runs. */
+    /** Runs the seeds once to get the reference hashes, and returns a summary of those runs. */
     String begin() throws IOException {
         first = run(here, seeds, threads);
         long records = first.stream().mapToLong(Fingerprint::records).sum();
@@ -45,7 +45,7 @@ final class DeterminismCheck {
                 Runtime.version());
     }
 
-    /** Runs the seeds again, and follows the first difference to its origin. */
+    /** Runs the seeds again, and reports where the first differing run diverges from the reference. */
     void compare(String how, RunEnvironment there, boolean reversed, int threadsThere) throws IOException {
         List<Fingerprint> second = run(there, new Seeds(seeds.from(), seeds.count(), reversed), threadsThere);
         List<Integer> different = new ArrayList<>();

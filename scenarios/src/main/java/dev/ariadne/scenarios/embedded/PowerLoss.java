@@ -25,16 +25,16 @@ public final class PowerLoss {
     public static final int FAILURES = 10;
 
     /**
-     * The shortest time for which a store runs. It is multiplied by a power of two whose exponent is less than one of
-     * the next two constants.
+     * The shortest time for which a store runs. Each working period multiplies it by a random power of two, and the
+     * next two constants limit the exponent.
      */
     private static final long WORKS_NANOS = 10_000_000;
 
     private static final int WORKS_LOG = 8;
 
     /**
-     * For work that a store does only after a while. Such runs cost ten times as much, and are one in {@link
-     * #LONG_ONE_IN}.
+     * The limit of the exponent for long runs, which reach work that a store does only after a while. Such runs cost
+     * ten times as much, so only one in {@link #LONG_ONE_IN} is long.
      */
     private static final int WORKS_LONG_LOG = 12;
 

@@ -26,12 +26,18 @@ final class FaultInjector {
     private static final long SKIP_NANOS_MIN = Duration.ofMillis(500).toNanos();
     private static final long SKIP_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
-    /** A moderate slowdown, so that the node's election timeout does not become much longer. */
+    /**
+     * The slowdown of a slow clock, in parts per million. It is moderate, so that the node's election timeout does not
+     * become much longer.
+     */
     private static final long SLOW_PPM = -250_000;
 
     private static final long FAST_PPM = 333_333;
 
-    /** Much less than the log grows in a second. Cutting more would leave no log. */
+    /**
+     * The number of bytes that {@code --plant} removes from each log. It is much less than a log grows in a second, so
+     * that part of the log remains.
+     */
     private static final int PLANTED_BYTES = 4 << 10;
 
     private final LiveCluster cluster;

@@ -21,7 +21,10 @@ import java.util.function.LongFunction;
  * depend on earlier responses, which the simulation would have to reproduce at the same times.
  */
 final class FaultLog {
-    /** Comparable to the operation rate of the simulated scenarios, and suitable for long runs. */
+    /**
+     * The mean pause between the operations of a simulated client. It is similar to that of the built-in scenarios, and
+     * suits long runs.
+     */
     private static final long MEAN_PAUSE_NANOS = 100_000_000;
 
     private static final int CLIENTS = 4;

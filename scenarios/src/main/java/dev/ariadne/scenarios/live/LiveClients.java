@@ -40,7 +40,10 @@ final class LiveClients implements Closeable {
     /** Longer values are not appended to. */
     private static final int VALUE_CHARS_MAX = 60;
 
-    /** Shorter than in {@link BlockingKvClient#patient}, so that a client quickly abandons an unresponsive node. */
+    /**
+     * The timeout of an operation. It is shorter than in {@link BlockingKvClient#patient}, so that a client quickly
+     * abandons an unresponsive node.
+     */
     private static final long OPERATION_NANOS = Duration.ofSeconds(4).toNanos();
 
     private static final long ATTEMPT_NANOS = Duration.ofMillis(400).toNanos();
@@ -55,7 +58,9 @@ final class LiveClients implements Closeable {
     private final long seed;
     private final HttpCalls calls;
 
-    /** Used by three of every four clients, so that both batched and unbatched calls are exposed to faults. */
+    /**
+     * The batching transport. Three of every four clients use it, so that faults hit both batched and unbatched calls.
+     */
     private final BatchingCalls batching;
 
     private final List<Thread> threads = new ArrayList<>();

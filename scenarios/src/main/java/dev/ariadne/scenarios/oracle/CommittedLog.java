@@ -15,7 +15,7 @@ final class CommittedLog {
     /** @param committedIn the term of the node that first committed the entry */
     private record Committed(Link link, long committedIn) {}
 
-    /** The link that precedes the first entry. */
+    /** The log hash at the position before the first entry. */
     private final Link base;
 
     private final List<Committed> entries = new ArrayList<>();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>CheckQuorum: a leader that has not heard from a quorum for two election timeouts steps down. Time is measured
- *       in the node's own ticks, so a paused or slow node gets more time. The period restarts when a leadership
- *       transfer begins or the configuration changes.
+ *       in the node's own ticks, so a paused or slow node gets more time. The period of two timeouts restarts when a
+ *       leadership transfer begins or the configuration changes.
  * </ul>
  */
 final class ContactOracle {

@@ -40,11 +40,16 @@ public enum Count {
     /** Operations whose session had been evicted. */
     SESSIONS_EXPIRED,
     FAULTS,
-    /** Runs that checked liveness on a healed quorum (the core) while the other nodes stayed faulty. */
+    /** Counts the runs that checked liveness on a healthy quorum while the other nodes stayed faulty. */
     CORES,
-    /** Runs that skipped the liveness check because the disks' corruption records show that a quorum may be lost. */
+    /**
+     * Counts the runs that skipped the liveness check, because so many disks were corrupted that no quorum may be left.
+     */
     QUORUMS_DAMAGED,
-    /** Runs counted in {@link #CORES} in which another configuration took effect before the check finished. */
+    /**
+     * Counts the runs that began a liveness check on a healthy quorum, but in which the membership changed before the
+     * check finished.
+     */
     CORES_OUTGROWN,
     STARTS,
     CRASHES,

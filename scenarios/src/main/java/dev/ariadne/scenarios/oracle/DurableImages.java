@@ -45,10 +45,13 @@ final class DurableImages {
     /** Keyed by node, then by disk incarnation. */
     private final Map<Integer, Map<Long, Known>> known = new TreeMap<>();
 
-    /** The image that each node had before an older copy replaced its disk. Kept until the node uses the copy. */
+    /**
+     * The durable state that each node had before an older copy replaced its disk. It is kept until the node uses the
+     * copy.
+     */
     private final Map<Integer, @Nullable Image> before = new TreeMap<>();
 
-    /** The images from {@link #before} for copies that the node rejected, by node and incarnation. */
+    /** The earlier durable states of nodes that rejected an older disk copy, by node and incarnation. */
     private final Map<Integer, Map<Long, Image>> refused = new TreeMap<>();
 
     private int derived;
@@ -99,7 +102,10 @@ final class DurableImages {
         before.remove(node);
     }
 
-    /** Called when the older copy is discarded. If the node never used it, this incarnation keeps its earlier image. */
+    /**
+     * Called when the older copy is discarded. If the node never used the copy, the state from before the copy still
+     * counts as its durable state.
+     */
     void oldDiskRefused(int node) {
         Image last = before.remove(node);
         if (last != null) {

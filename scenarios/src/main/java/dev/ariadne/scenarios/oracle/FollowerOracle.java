@@ -30,7 +30,10 @@ import java.util.Map;
  * </ul>
  */
 final class FollowerOracle {
-    /** The number of inputs after a truncation for which the log is compared. Outlasts pending storage responses. */
+    /**
+     * The number of inputs after a truncation for which the oracle compares the log. It is large enough to include all
+     * pending storage responses.
+     */
     private static final int COMPARISONS = 100;
 
     /** Identifies a snapshot file that is being transferred. */
@@ -40,7 +43,10 @@ final class FollowerOracle {
         /** The highest commit index that the current message allows. */
         long commit;
 
-        /** The highest index of all snapshots received. Installing a snapshot can outlast the current message. */
+        /**
+         * The highest index of all snapshots received. It is kept across messages, because installing a snapshot takes
+         * time.
+         */
         long snapshot;
 
         /** The highest index that the leader of {@link #describedTerm} has sent or matched in an accepted append. */

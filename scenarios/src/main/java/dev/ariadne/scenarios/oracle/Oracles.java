@@ -278,7 +278,10 @@ public final class Oracles implements ClusterListener {
         followers.wiping(node);
     }
 
-    /** Other nodes may still rely on the lost votes and acknowledgements. The usual checks cover any consequences. */
+    /**
+     * Called before a disk is rolled back to an older copy. Other nodes may still rely on the lost votes and
+     * acknowledgements, and the usual checks detect any consequences.
+     */
     @Override
     public void puttingBack(int node) {
         counter.puttingBack();

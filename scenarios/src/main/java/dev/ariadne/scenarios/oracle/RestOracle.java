@@ -130,7 +130,7 @@ final class RestOracle {
         Image image = view.image(node);
         long entries =
                 status.last().index() - (image == null ? 0 : image.snapshot().index());
-        // A snapshot may have become due within the last few entries and not be durable yet.
+        // A snapshot that became due within the last few entries may not be durable yet.
         long entriesMax = knobs.snapshotEntries(node) + 4 * knobs.get(Knob.CLIENTS) + 16;
         view.require(
                 entries <= entriesMax,

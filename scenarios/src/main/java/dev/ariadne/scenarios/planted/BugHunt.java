@@ -23,13 +23,14 @@ record BugHunt(
         @Nullable Integer ranges,
         @Nullable Long seeds,
         @Nullable Integer jobs) {
-    /** The check that detects a determinism leak. */
+    /** The name under which a determinism leak is reported, in place of an oracle's name. */
     static final String PROOF = "prove";
 
     private static final Pattern DIFFERS = Pattern.compile(".* DIFFER, first seed (\\d+)");
 
     /**
-     * Returns whether runs can detect this kind of change. Changes that break the simulator are left to its own tests.
+     * Returns whether runs can detect this kind of change. Only the simulator's unit tests detect changes that weaken
+     * the simulator.
      */
     static boolean hunts(Kind kind) {
         return kind != Kind.HARNESS;

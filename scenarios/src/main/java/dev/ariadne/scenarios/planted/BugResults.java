@@ -25,7 +25,7 @@ final class BugResults {
      */
     private final @Nullable Path file;
 
-    /** Keyed by all fields except the last. */
+    /** The saved results, keyed by all fields of a line except the last. */
     private final Map<String, List<First>> kept = new TreeMap<>();
 
     private BugResults(@Nullable Path file) {

@@ -52,7 +52,7 @@ record PlantedBug(
         BENIGN,
         /** Runs of the same seed differ. */
         LEAK,
-        /** The simulator does less than it claims, and a batch reports that. */
+        /** The simulator injects milder faults than it claims, which its tests must detect. */
         HARNESS;
 
         String text() {

@@ -70,7 +70,10 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
         return bug.kind() == Kind.BENIGN ? found() == 0 : rightly() > 0;
     }
 
-    /** Returns the median ordinal. A range without a failure counts as larger than any ordinal. */
+    /**
+     * Returns the median number of seeds until the first failure of a range. A range without a failure counts as the
+     * largest.
+     */
     String median() {
         List<Long> ordinals = ranges.stream()
                 .map(first -> first.isNone() ? Long.MAX_VALUE : first.ordinal())

@@ -84,7 +84,10 @@ final class Liveness {
                 .toList();
     }
 
-    /** Adds nodes in random order until they form a core. Half of the time, returns all nodes. */
+    /**
+     * Chooses the nodes to heal first. It adds nodes in random order until they form a quorum of every configuration in
+     * use. Half of the time, it returns all nodes.
+     */
     private List<Integer> drawCore() {
         Draws draws = cluster.world().draws("core");
         if (draws.nextBoolean() || !workload.isOperatorIdle()) {
@@ -113,13 +116,13 @@ final class Liveness {
         if (oracles.isCore(left)) {
             complain(failure + ", with " + core + " as a healthy core");
         } else {
-            counts.add(Count.CORES_OUTGROWN, 1); // because of a membership change that was still in flight
+            counts.add(Count.CORES_OUTGROWN, 1); // the membership changed because a request was still in flight
         }
     }
 
     /**
-     * Blocks messages from the core to the other nodes, so that none of them can lead it. Messages to the core pass
-     * only if PreVote and CheckQuorum are enabled.
+     * Blocks messages from the healed quorum to the other nodes, so that none of those can become its leader. Messages
+     * to the quorum pass only if PreVote and CheckQuorum are enabled.
      */
     private void cutOff(List<Integer> core) {
         boolean guarded = knobs.get(Knob.PRE_VOTE) == 1 && knobs.get(Knob.CHECK_QUORUM) == 1;
@@ -192,7 +195,7 @@ final class Liveness {
         if (!probe(now() + patience())) {
             complainUnlessDamaged("a healthy cluster at rest leaves clients without answers");
         }
-        pass(timeout); // for snapshots that were due with the next entry
+        pass(timeout); // wait for the snapshots that the next entry has triggered
         until.reached(oracles::isUpToDate, now() + patience()); // a snapshot transfer may take long
         oracles.restEnds();
     }
@@ -228,8 +231,8 @@ final class Liveness {
     }
 
     /**
-     * Returns whether the configuration is one that the leader must leave automatically, which it does when it applies
-     * the next entry.
+     * Returns whether the configuration is a joint one that the leader leaves automatically when it applies the next
+     * entry.
      */
     private boolean isOnItsWay(List<Integer> nodes) {
         KvServer first = cluster.mostAdvanced(nodes);
@@ -237,9 +240,9 @@ final class Liveness {
     }
 
     /**
-     * Reports a violation, unless lost disk data explains the missing quorum: a membership change in flight may have
-     * made an affected node a voter. If no disk has lost data, the operators' requests are the reason that no majority
-     * is left.
+     * Reports a violation, unless lost disk data explains why there is no quorum. That can happen if a pending
+     * membership change has made a corrupted node a voter. If no disk has lost data, the report blames the operators'
+     * requests.
      */
     private void complainUnlessDamaged(String what) {
         if (oracles.isCore(whole())) {

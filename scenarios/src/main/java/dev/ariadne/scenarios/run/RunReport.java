@@ -27,8 +27,8 @@ public record RunReport(
         SortedMap<String, Effect> effects,
         History history) {
     /**
-     * Returns a copy that is small enough to keep thousands of. The seed, and the version for another system, reproduce
-     * the rest.
+     * Returns a copy that is small enough to keep thousands of. The omitted history can be reproduced from the seed,
+     * and for a third-party system from its version.
      */
     RunReport withoutHistory() {
         SortedMap<String, String> version = new TreeMap<>(plan.knobs());

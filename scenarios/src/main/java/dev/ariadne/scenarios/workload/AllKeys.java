@@ -28,7 +28,7 @@ final class AllKeys {
 
     private final OnlineChecker checker;
 
-    /** The number of events so far. Pages make this larger than the number in the per-key history. */
+    /** The number of events so far. It is larger than in the per-key history, because it includes range queries. */
     private int events;
 
     /** The pending and completed operations, keyed by their invocation event. */
@@ -45,7 +45,7 @@ final class AllKeys {
         this.clock = clock;
     }
 
-    /** Returns the history so far, including pages. */
+    /** Returns the history so far, including range queries. */
     History history() {
         return new History(List.copyOf(operations.values()));
     }
@@ -104,7 +104,10 @@ final class AllKeys {
         checker.complete(ended);
     }
 
-    /** Returns the range's lower bound. The continuation key may come from a page of another prefix. */
+    /**
+     * Returns the lower bound of a range query. The key after which it continues may come from a query for another
+     * prefix.
+     */
     private static String from(KvOperation.Range range) {
         String prefix = range.prefix().toUtf8();
         String next = range.after() == null ? "" : range.after().toUtf8() + NEXT;

@@ -47,7 +47,7 @@ final class Operator {
     /** The endpoint for requests whose responses are ignored. */
     private static final int NO_REPLY_ENDPOINT = ENDPOINT + 1;
 
-    /** An offset that yields an incarnation which no node ever has. */
+    /** An offset that is added to an incarnation number to get one that no node ever has. */
     private static final long NEVER = 1_000_000;
 
     private static final ByteBuffer EMPTY = Bytes.EMPTY.buffer();
@@ -127,7 +127,10 @@ final class Operator {
         }
     }
 
-    /** Sends a no-op joint change. Its outcome causes no uncertainty, because it does not change the quorums. */
+    /**
+     * Sends a joint membership change that changes nothing. The operator need not learn its outcome, because the
+     * quorums stay the same.
+     */
     private void rush(NodeId node) {
         List<Single> nothing = List.of(new Single(Kind.UPDATE, node));
         ChangeMembers asked = new ChangeMembers(Transition.JOINT_IMPLICIT, nothing, AddressBook.EMPTY);
@@ -227,8 +230,8 @@ final class Operator {
     }
 
     /**
-     * Loses a node permanently, but only if the membership is certain and the other nodes form a quorum. From then on,
-     * availability depends on the requests that follow.
+     * Loses a node permanently, but only if the membership is certain and the other nodes form a quorum. The cluster
+     * then stays available only if later operator requests preserve its majority.
      */
     private void lose(int node) {
         if (!uncertain && !cluster.isDamaged() && canSpare.test(node)) {
@@ -301,7 +304,7 @@ final class Operator {
 
     /**
      * Returns a no-op change that acts as a barrier. It is accepted only after the previous change has finished and its
-     * joint configuration has been left, and it is completed by a node that is still a member.
+     * joint configuration has been left, and only a node that is still a member can complete it.
      *
      * <p>Only then is it safe to shut down nodes whose votes the previous configuration needed, because a leader that
      * removes itself may be the only node that knows of the removal.

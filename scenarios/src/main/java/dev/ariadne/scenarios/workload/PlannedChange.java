@@ -34,8 +34,8 @@ sealed interface PlannedChange {
     record Replace(int node) implements PlannedChange {}
 
     /**
-     * Requests a joint configuration that changes nothing, as an update of the given voter. Waits neither for the
-     * change in progress nor for a response.
+     * Requests a joint membership change that only updates the given voter, and so changes nothing. Waits neither for
+     * the change in progress nor for a response.
      */
     record Rush(int node) implements PlannedChange {}
 

@@ -85,7 +85,7 @@ public final class Workload {
     private final long patience;
     private final Recorder recorder = new Recorder();
 
-    /** Receives every recorded single-key operation. */
+    /** The linearizability checker that receives every recorded single-key operation. */
     private final OnlineChecker checker;
 
     /** Receives the single-key operations and the pages of range queries. */
@@ -184,8 +184,8 @@ public final class Workload {
     }
 
     /**
-     * Records that the store was rolled back. An operation in flight that the restored state does not include may have
-     * taken effect before the rollback and may take effect again, so it is recorded as two operations.
+     * Records that the store was rolled back. An operation in flight may have taken effect before the rollback, and may
+     * take effect again after it. It is therefore recorded as two operations, unless the restored state includes it.
      *
      * @param state the restored state
      * @param changed the keys that were rolled back, with their restored values (null if the key is absent)

@@ -65,7 +65,10 @@ public final class Release {
         return programs;
     }
 
-    /** Returns the dependencies of a server, without any release's logging libraries, native code and consoles. */
+    /**
+     * Returns the Maven dependencies of a server, excluding the logging libraries, native code and consoles of all
+     * releases.
+     */
     private static Guest guest(String version) {
         String excluded = Guest.without(
                 "ch.qos.logback:*",

@@ -33,7 +33,8 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     static final String LEADER = "leader";
 
     /**
-     * How long a znode is used, so that its indeterminate operations do not slow down the check of the whole history.
+     * The time for which the clients use one znode. It is limited so that indeterminate operations do not accumulate
+     * and slow down the check.
      */
     private static final long NODE_NANOS = 10_000_000_000L;
 
@@ -45,8 +46,8 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
             Stream.of(FaultKind.values()).filter(kind -> !kind.damages()).toList();
 
     /**
-     * One in this many seeds has failing syncs. Servers of all versions so far may continue with transactions that they
-     * did not log, so such seeds end early and find nothing else.
+     * One in this many seeds has failing syncs. A known ZooKeeper bug makes such seeds fail early, so they find nothing
+     * else: after a failed sync, a server continues with transactions that it did not log.
      */
     private static final int SYNCS_FAIL_ONE_IN = 4;
 

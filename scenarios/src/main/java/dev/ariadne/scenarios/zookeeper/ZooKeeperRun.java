@@ -67,7 +67,9 @@ public final class ZooKeeperRun {
     private static final Budget BUDGET = new Budget(5_000_000, 3_600_000_000_000L);
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
-    /** Elections are repeated after up to a minute. */
+    /**
+     * The time to wait for the ensemble. It is long because a failed election is repeated only after up to a minute.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Plan plan;
@@ -120,7 +122,7 @@ public final class ZooKeeperRun {
         release(version.version()).warmUp(() -> once(version.plan(0), new Trace()));
     }
 
-    /** Runs a plan, whether or not it is the first in this JVM, whose trace may differ from that of later ones. */
+    /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
     static ZooKeeperRun once(Plan plan, Trace trace) {
         ZooKeeperRun run = new ZooKeeperRun(plan);
         run.play(trace);
@@ -213,7 +215,7 @@ public final class ZooKeeperRun {
         return healed;
     }
 
-    /** Clients for a machine, whose callers belong to the simulation. */
+    /** Returns the client program for a machine. The objects that choose its calls live outside that machine. */
     static Task clients(
             Class<?> type, List<String> servers, int sessionMillis, List<? extends UnaryOperator<List<Object>>> callers)
             throws ReflectiveOperationException {

@@ -76,7 +76,7 @@ class PlantedBugResultTest {
         assertThat(again.find(BUG, 600, 2)).isEqualTo(known);
         assertThat(again.find(BUG, 600, 3)).isNull();
         assertThat(again.find(BUG, 500, 2)).isNull();
-        assertThat(again.find(BENIGN, 600, 2)).isNotNull(); // its change is the same
+        assertThat(again.find(BENIGN, 600, 2)).isNotNull(); // the result is reused, because the patch has not changed
         assertThat(BugResults.of(folder, "2f15558").find(BUG, 600, 2)).isNull();
     }
 

@@ -43,7 +43,7 @@ class CapabilityTest {
     @Test
     void partition_lasts_until_another_leader_is_elected() {
         List<TimedFault> faults = new ArrayList<>();
-        for (int alone = 1; alone <= 3; alone++) { // one of them leads
+        for (int alone = 1; alone <= 3; alone++) { // isolate each node in turn, because one of them is the leader
             List<Integer> others = Stream.of(1, 2, 3)
                     .filter(Predicate.not(List.of(alone)::contains))
                     .toList();
@@ -92,7 +92,8 @@ class CapabilityTest {
     }
 
     /**
-     * Returns whether the trace has a record of the given kind for a message from outside the core to a node inside it.
+     * Returns whether the trace has a record of the given kind for a message from a faulty node to a node of the healed
+     * quorum.
      */
     private static boolean speaksOutside(List<String> story, String kind) {
         String core = story.get(0).substring(story.get(0).indexOf('['));

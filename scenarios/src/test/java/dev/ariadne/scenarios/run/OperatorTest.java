@@ -46,7 +46,7 @@ class OperatorTest {
 
     @Test
     void old_disk_copy_is_rejected_and_its_node_rejoins_with_an_empty_disk() {
-        for (int node = 1; node <= 3; node++) { // one of them leads all the time
+        for (int node = 1; node <= 3; node++) { // try each node, because one of them is the leader throughout
             Counts counts = counts(
                     new TimedOperation(1_000_000_000, "operator copy-disk " + node),
                     new TimedOperation(3_000_000_000L, "operator put-back " + node));

@@ -285,7 +285,9 @@ public class CheckCommand implements Callable<Integer> {
                 failedCas == null ? own.failedCas() : failedCas, nilRead == null ? own.nilRead() : nilRead);
     }
 
-    /** Requests an order only for HTML and JSON reports, which show it. */
+    /**
+     * Returns the search limits. They request a valid order only for HTML and JSON reports, because only those show it.
+     */
     private Limits limits(List<Partition> partitions) {
         int longest = partitions.stream()
                 .mapToInt(partition -> partition.operations().size())

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * check prints nothing. A separate thread prints the progress, because an engine reports nothing until it finishes.
  */
 final class CheckProgress implements AutoCloseable {
-    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
+    /**
+     * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
+     * a terminal reliably before version 22.
+     */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
     private static final long FIRST_MILLIS = TERMINAL ? 1_000 : 30_000;

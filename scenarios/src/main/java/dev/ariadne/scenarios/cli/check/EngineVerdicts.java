@@ -33,8 +33,8 @@ final class EngineVerdicts {
     }
 
     /**
-     * Describes the first disagreement between two engines, or returns null. An unknown verdict disagrees only if it
-     * claims that there is no violation up to an event past another engine's violation.
+     * Describes the first disagreement between two engines, or returns null. An engine that gave up disagrees only if
+     * it had already passed the event at which another engine found a violation.
      */
     @Nullable
     String disagreement() {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * the event, with all threads suspended.
  */
 final class DebuggedJvm {
-    /** Set in the JVM that halts. */
+    /** The system property that marks the JVM that halts for the debugger. */
     private static final String PROPERTY = "ariadne.debugged";
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");

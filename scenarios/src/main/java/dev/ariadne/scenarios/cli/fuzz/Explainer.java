@@ -36,18 +36,22 @@ import java.util.stream.Stream;
 
 /** Shrinks failing plans, and explains on one screen how each failure came about. */
 final class Explainer {
-    /** The maximum number of failure kinds to explain. A user with more will fix these first. */
+    /** The maximum number of kinds of failure to explain. If there are more, the user can fix these first. */
     private static final int KINDS_MAX = 3;
 
     /**
-     * Shrinking may delay the failure. The delay may be half of the original failure time plus this many nanoseconds.
+     * Shrinking may delay the failure. A shrunk plan may fail later than the original by half of the original time plus
+     * this many nanoseconds.
      */
     private static final long LATER_NANOS = 1_000_000_000L;
 
-    /** With more faults than this, the purpose of each is not analyzed. */
+    /** If more faults than this remain, the report does not say what happens without each of them. */
     private static final int FAULTS_MAX = 8;
 
-    /** The time allowed for checking that all remaining faults are necessary, when a run takes seconds. */
+    /**
+     * The extra time allowed for checking that all remaining faults are necessary. It matters when a single run takes
+     * seconds.
+     */
     private static final Duration AFTERWARDS = Duration.ofSeconds(10);
 
     /**

@@ -5,10 +5,16 @@ import java.util.Locale;
 
 /** Shows the progress of long work: as one updating line on a terminal, and as an occasional line elsewhere. */
 public final class ProgressLine {
-    /** Set by the launcher, because Java cannot reliably detect a terminal before version 22. */
+    /**
+     * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
+     * a terminal reliably before version 22.
+     */
     private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
-    /** Set by a parent process that starts this JVM for part of a longer job. */
+    /**
+     * The system property with a prefix for progress lines. A parent process sets it when it starts this JVM for part
+     * of a longer job.
+     */
     private static final String LABEL = System.getProperty("ariadne.label", "");
 
     private static final long TERMINAL_NANOS = 200_000_000L;

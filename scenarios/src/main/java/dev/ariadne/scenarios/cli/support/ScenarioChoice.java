@@ -70,7 +70,7 @@ public final class ScenarioChoice {
         }
     }
 
-    /** Returns the arguments that select the same scenario in another process. */
+    /** Returns the command-line arguments that select the same scenario in another process. */
     public List<String> words(String name) {
         List<String> words = new ArrayList<>(List.of(name));
         if (version != null) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replay halts for a debugger, as {@code docs/failures.md} says. */
+/** Checks that a replay halts for a debugger, as {@code docs/failures.md} describes. */
 @Tag("live")
 class DebuggedJvmTest {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
