@@ -98,6 +98,10 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
+      <!-- Guest sources are compiled at run time, against jars that are downloaded on first use. -->
+      <resource>
+        <directory>src/guests/java</directory>
+      </resource>
       <resource>
         <directory>../template</directory>
         <targetPath>dev/ariadne/scenarios/cli/template</targetPath>

@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.cli;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.live.Torture;
 import dev.ariadne.scenarios.run.Launcher;
-import dev.ariadne.scenarios.run.UsageException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.cli;
 
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.run.Launcher;
-import dev.ariadne.scenarios.run.UsageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

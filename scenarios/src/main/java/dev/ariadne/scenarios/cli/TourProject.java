@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.cli;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

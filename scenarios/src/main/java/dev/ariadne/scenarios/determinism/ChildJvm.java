@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.determinism;
 
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.run.Launcher;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;

@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.planted;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
-import dev.ariadne.scenarios.run.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -35,6 +35,7 @@ class LauncherTest {
             Files.createDirectories(home.resolve(module).resolve("src/main"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), "");
         }
+        Files.createDirectories(home.resolve("scenarios/src/guests"));
         Files.createDirectories(home.resolve("template/src"));
         Files.writeString(home.resolve("template/pom.xml"), "");
         Files.writeString(home.resolve("template/build.gradle.kts"), "");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
-import dev.ariadne.scenarios.run.UsageException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

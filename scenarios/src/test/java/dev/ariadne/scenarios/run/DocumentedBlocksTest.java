@@ -94,7 +94,7 @@ class DocumentedBlocksTest {
                     farm.md | #!/bin/bash | by hand
                     farm.md | sbatch | not run
                     faults.md | ariadne-plan | ShownExamplesTest
-                    found.md | mvn test | RaftStepsTest
+                    found.md | mvn test | MicroRaftStepsTest
                     http.md | Map<NodeId | RaftexampleTest
                     install.md | git clone | .ci/template
                     install.md | <dependency> | MainTest

@@ -35,7 +35,7 @@ class RecorderExamplesTest {
     @Test
     void simulation_example_is_part_of_a_test() throws Exception {
         assertThat(examples("@SimTest")).hasSize(1);
-        assertThat(Files.readString(Path.of("src/test/java/programs/RecordedHistoryTest.java")))
+        assertThat(Files.readString(Path.of("src/test/java/examples/RecordedHistoryTest.java")))
                 .containsIgnoringWhitespaces(examples("@SimTest").get(0));
     }
 

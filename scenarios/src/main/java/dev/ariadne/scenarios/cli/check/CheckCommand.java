@@ -25,7 +25,7 @@ import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.TransactionReport;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.checker.history.JsonLinesWriter;
 import dev.ariadne.checker.history.PorcupineWriter;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.run.UsageException;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.oracle.Violation;
@@ -8,7 +9,6 @@ import dev.ariadne.scenarios.planted.Checkout;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.sim.harness.PlanShrinker;
 import dev.ariadne.sim.harness.TimeLimit;
 import dev.ariadne.sim.nemesis.Plan;

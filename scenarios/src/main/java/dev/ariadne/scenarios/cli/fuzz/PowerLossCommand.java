@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.cli.support.ProgressLine;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.embedded.EmbeddedStore;
 import dev.ariadne.scenarios.embedded.PowerLoss;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.world.Trace;

@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
+import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.sim.harness.Shard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

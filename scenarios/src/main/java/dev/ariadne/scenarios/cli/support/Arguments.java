@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.cli.support;
 
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;

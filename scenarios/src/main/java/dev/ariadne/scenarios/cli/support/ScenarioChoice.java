@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.cli.support;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.TestedSystem;
-import dev.ariadne.scenarios.run.UsageException;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
