@@ -19,9 +19,9 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs the sample tests of a class through JUnit, as a user would. */
-record Launches(Class<?> samples) {
+public record Launches(Class<?> samples) {
     /** The condition under which sample tests are enabled. */
-    static final String IS_LAUNCHED = "searching.Launches#isLaunched";
+    public static final String IS_LAUNCHED = "searching.Launches#isLaunched";
 
     static boolean isLaunched(ExtensionContext context) {
         return context.getConfigurationParameter("launched").isPresent();
@@ -32,7 +32,7 @@ record Launches(Class<?> samples) {
      *
      * @param options such as {@code seeds=5} for {@code -Dsim.seeds=5}
      */
-    List<String> failures(String method, String... options) {
+    public List<String> failures(String method, String... options) {
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectMethod(samples, method, Sim.class.getName()))
                 .filters(EngineFilter.includeEngines("junit-jupiter"))
@@ -62,7 +62,7 @@ record Launches(Class<?> samples) {
     }
 
     /** Returns the first group of a pattern's first match. */
-    static String find(String pattern, String text) {
+    public static String find(String pattern, String text) {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         if (!matcher.find()) {
             throw new AssertionError("no match for " + pattern + " in " + text);

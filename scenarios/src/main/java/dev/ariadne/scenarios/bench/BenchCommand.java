@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Measures the speed of the simulator, the checker or the real store. */
 @Command(
         name = "bench",
-        subcommands = BenchStoreCommand.class,
+        subcommands = {BenchStoreCommand.class, BenchSearchCommand.class},
         mixinStandardHelpOptions = true,
         description = {
             "Measures the speed of the simulator, the checker or the real store.",
@@ -59,7 +59,7 @@ public final class BenchCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "WHAT",
-            description = "Benchmark to run: sim, machines or checker. 'bench store' is a separate command.")
+            description = "Benchmark to run: sim, machines or checker. 'bench store' and 'bench search' are separate commands.")
     private @Nullable What what;
 
     @Option(
@@ -118,7 +118,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Arguments.require(what != null, "name a benchmark: sim, machines, checker or store");
+        Arguments.require(what != null, "name a benchmark: sim, machines, checker, search or store");
         if (what == What.checker) {
             return checker();
         }

@@ -114,6 +114,7 @@ class DocumentedBlocksTest {
                     operations.md | 2026-11-22T16:00 | example
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
+                    races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
                     raft.md |  | NotesNodeTest
                     security.md | Access access | RaftexampleTest

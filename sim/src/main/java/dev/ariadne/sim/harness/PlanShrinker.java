@@ -4,6 +4,7 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Shrinker;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class PlanShrinker<R> {
 
     /** Moves each of the last faults to the times of the first ones. Early faults often only delay the clients until the fault that matters. */
     private Plan tryAlone(Plan plan) {
-        List<TimedFault> faults = plan.faults();
+        List<TimedFault> faults = Switches.otherFaults(plan);
         for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
             for (int first = 0; first < Math.min(last, ALONE_MAX); first++) {
                 Plan alone = plan.withFaults(List.of(

@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Turns a failing run into a report: shrinks its faults, repeats it with a trace, and checks that the repetition is the same run. */
 final class Diagnosis {
@@ -104,14 +106,34 @@ final class Diagnosis {
                 : command.with("sim.faults", FaultSelection.of(part, plan(whole)));
     }
 
+    /** Reports a run whose faults have been shrunk. If the failure is a race, it first shrinks the schedule, which only a plan file can replay. */
     private FailureReport report(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
+        boolean isRepeatable = traced.result().isSameRun(shrunk.run());
+        Optional<FaultShrinker.Shrunk> race = shrinkTime.isZero() || !isRepeatable
+                ? Optional.empty()
+                : ScheduleShrinker.shrink(runner, traced, shrinkTime);
+        if (race.isEmpty()) {
+            return compose(whole, shrunk, traced, command);
+        }
+        ReplayLine withPlan = replay.with("sim.plan", runner.folder().pathOf(traced.stem() + ".plan"));
+        return compose(whole, race.get(), trace(race.get().run(), traced.stem()), withPlan);
+    }
+
+    private FailureReport compose(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
         boolean failsAgain = Objects.equals(traced.result().kind(), whole.kind());
         RunResult shown = failsAgain ? traced.result() : shrunk.run();
         SeedFailure failure = Objects.requireNonNull(shown.failure());
         FailureReport report = new FailureReport(failure);
-        List<TimedFault> faults = FaultShrinker.begun(plan(shown), failure);
-        if (!plan(whole).faults().isEmpty()) {
-            report.faults(heading(faults.size(), plan(whole).faults().size(), shrunk), faults, traced.chronicle());
+        List<TimedFault> faults = FaultShrinker.begun(plan(shown), failure).stream()
+                .filter(line -> !Switches.isSwitch(line))
+                .toList();
+        int all = Switches.otherFaults(plan(whole)).size();
+        if (all > 0) {
+            report.faults(heading(faults.size(), all, shrunk), faults, traced.chronicle());
+        }
+        int switches = Switches.of(plan(shown)).size();
+        if (switches > 1 && !shrunk.isMinimal() && !shrinkTime.isZero()) {
+            report.section(List.of("Not all of the " + switches + " thread switches may be needed: " + limitReached()));
         }
         if (failsAgain) {
             report.cause(traced);
@@ -149,8 +171,12 @@ final class Diagnosis {
         } else if (shrunk.isMinimal()) {
             return "Minimal faults (" + shown + " of " + all + "):";
         }
-        return "Faults (" + shown + " of " + all + "; shrinking reached its limit, which -Dsim.shrink="
-                + Math.min(99_999, 10 * shrinkTime.toSeconds()) + " raises):";
+        return "Faults (" + shown + " of " + all + "; " + limitReached() + "):";
+    }
+
+    private String limitReached() {
+        return "shrinking reached its limit, which -Dsim.shrink=" + Math.min(99_999, 10 * shrinkTime.toSeconds())
+                + " raises";
     }
 
     private static Plan plan(RunResult run) {

@@ -10,6 +10,7 @@ import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -73,7 +74,7 @@ final class FailureReport {
         List<Cause> causes = run.causes();
         if (!causes.isEmpty()) {
             section("Likely cause:", causes.get(0).lines().stream());
-            causes.stream().skip(1).forEach(other -> sections.add("Also possible: " + other.summary()));
+            causes.stream().skip(1).forEach(this::addOtherCause);
         } else if (chronicle.activities().isEmpty()) {
             List<String> events = new Explanation(chronicle).eventLines();
             if (!events.isEmpty()) {
@@ -83,6 +84,15 @@ final class FailureReport {
             addLog(chronicle);
         }
         return this;
+    }
+
+    private void addOtherCause(Cause cause) {
+        SideBySide switches = cause.kind() == Cause.Kind.RACE ? cause.table() : null;
+        if (switches == null) {
+            sections.add("Also possible: " + cause.summary());
+        } else {
+            section("Thread switches that led to it:", switches.lines().stream());
+        }
     }
 
     private void addLog(Chronicle chronicle) {

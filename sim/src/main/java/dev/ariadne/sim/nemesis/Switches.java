@@ -36,7 +36,20 @@ public final class Switches {
         return new Plan(plan.scenario(), plan.seed(), knobs, faults, plan.operations(), plan.reseeds());
     }
 
-    public static TimedFault toLine(Switch made) {
+    /**
+     * Returns plans that list the switches of a run instead of generating them: first without the preemptions, which are many and rarely all
+     * needed, and then with them.
+     */
+    public static List<Plan> expansions(Plan plan, List<Switch> switches) {
+        return Stream.of(switches.stream().filter(made -> made.nanos() != 0), switches.stream())
+                .map(some -> some.map(Switches::toLine).toList())
+                .filter(lines -> !lines.isEmpty())
+                .distinct()
+                .map(lines -> withOnly(plan, lines))
+                .toList();
+    }
+
+    private static TimedFault toLine(Switch made) {
         return new TimedFault(
                 0,
                 made.nanos() == Switch.WAKE_UP

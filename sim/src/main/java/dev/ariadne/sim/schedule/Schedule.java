@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,8 @@ public final class Schedule {
 
     private static final Duration DEFAULT_LONGEST_HOLD = Duration.ofMillis(16);
 
-    /** A run with more decisions is not recorded, because shrinking them would take too long. */
-    private static final int RECORDED_MAX = 5_000;
+    /** Later preemptions are not recorded, because shrinking them would take too long. */
+    private static final int RECORDED_MAX = 20_000;
 
     private final World world;
     private final Map<Integer, MachineSites> machines = new TreeMap<>();
@@ -97,9 +96,9 @@ public final class Schedule {
         sitesOf(machine).pendingAt(site).add(nth, action);
     }
 
-    /** Returns the switches that have happened, in order, or nothing if there were too many. */
-    public Optional<List<Switch>> switches() {
-        return recorded.size() > RECORDED_MAX ? Optional.empty() : Optional.of(Collections.unmodifiableList(recorded));
+    /** Returns the switches that have happened, in order. In a long run, the later preemptions are missing. */
+    public List<Switch> switches() {
+        return Collections.unmodifiableList(recorded);
     }
 
     /** Returns the sites that each machine has passed so far, in the order in which it first reached them. */
@@ -188,7 +187,7 @@ public final class Schedule {
     }
 
     private void record(Site site, long nth, long nanos) {
-        if (recorded.size() <= RECORDED_MAX) {
+        if (nanos != 0 || recorded.size() < RECORDED_MAX) {
             recorded.add(new Switch(site.machine, site.name, nth, nanos));
         }
     }

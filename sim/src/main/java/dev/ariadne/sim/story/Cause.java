@@ -39,6 +39,7 @@ public record Cause(
         PROCESS_DEATH,
         THREAD_DEATH,
         DEADLOCK,
+        RACE,
         LOST_UPDATE,
         EXPIRED_LOCK,
     }

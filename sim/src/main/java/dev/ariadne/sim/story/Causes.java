@@ -40,6 +40,7 @@ public final class Causes {
         Evidence run = new Evidence(chronicle, isShrunk);
         List<Cause> found = new ArrayList<>();
         found.addAll(Deadlocks.find(run));
+        found.addAll(Races.find(run));
         found.addAll(FileLosses.find(run));
         found.addAll(ProcessDeaths.find(run));
         found.addAll(UnansweredRequests.find(run));

@@ -113,7 +113,13 @@ public final class Page {
         causes.get(0).details().forEach(detail -> out.append(paragraph("detail", detail)));
         SideBySide table = causes.get(0).table();
         out.append(table == null ? "" : table(table));
-        causes.stream().skip(1).forEach(other -> out.append(paragraph("soft", "Also possible: " + other.summary())));
+        for (Cause other : causes.subList(1, causes.size())) {
+            SideBySide switches = other.kind() == Cause.Kind.RACE ? other.table() : null;
+            out.append(
+                    switches == null
+                            ? paragraph("soft", "Also possible: " + other.summary())
+                            : paragraph("detail", "Thread switches that led to it:") + table(switches));
+        }
         return out.append("</section>\n").toString();
     }
 

@@ -30,7 +30,7 @@ public record SideBySide(String left, String right, List<Step> steps) {
     }
 
     /** Renders the table as plain text. */
-    List<String> lines() {
+    public List<String> lines() {
         int timeWidth =
                 steps.stream().mapToInt(step -> step.timeText().length()).max().orElse(1);
         String format = "%" + timeWidth + "s | %-" + COLUMN_WIDTH + "s | %s";

@@ -41,7 +41,7 @@ final class SwitchRecorder {
 
     void held(SimThread thread, Site site, Site before, long nanos) {
         if (!before.equals(site)) {
-            add(Kind.STEP_BEFORE_HOLD, thread, before, 0);
+            add(Kind.STEP, thread, before, 0);
         }
         add(Kind.HOLD, thread, site, nanos);
         active.add(new Hold(thread, site, before));
@@ -49,21 +49,20 @@ final class SwitchRecorder {
 
     void resumed(SimThread thread, Site site) {
         active.removeIf(hold -> hold.thread.equals(thread));
-        add(Kind.STEP_AFTER_HOLD, thread, site, 0);
+        add(Kind.STEP, thread, site, 0);
     }
 
     void passed(SimThread thread, Site site) {
-        boolean conflicts = false;
         boolean isOfInterest = false;
         for (Hold hold : active) {
             if (hold.conflictsWith(site)) {
-                conflicts |= hold.conflicts++ < STEPS_MAX;
+                isOfInterest |= hold.conflicts++ < STEPS_MAX;
             } else if (site.isOwn()) {
                 isOfInterest |= hold.others++ < STEPS_MAX;
             }
         }
-        if (conflicts || isOfInterest) {
-            add(conflicts ? Kind.CONFLICTING_STEP : Kind.OTHER_STEP, thread, site, 0);
+        if (isOfInterest) {
+            add(Kind.STEP, thread, site, 0);
         }
     }
 
@@ -77,7 +76,7 @@ final class SwitchRecorder {
                     new Origin(thread.thread().getName(), List.of(site.code().frame()), false);
             String subject = site.code().subject();
             host.trace()
-                    .add(host.worldNow(), host.id(), origin, kind, subject, 0, 0, nanos, 0, site.code().action());
+                    .add(host.worldNow(), host.id(), origin, kind, subject, 0, thread.number(), nanos, 0, site.code().action());
         });
     }
 }

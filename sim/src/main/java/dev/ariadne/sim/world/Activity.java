@@ -85,16 +85,10 @@ public record Activity(
         LOCK_WAIT(Category.THREAD, "wait forever for"),
         /** Follows a {@link #LOCK_WAIT}. The origin is where the lock was taken. The text is "ended" if its holder has ended. */
         LOCK_HELD(Category.THREAD, "hold"),
-        /** The last step of a thread before its {@link #HOLD}. For all steps, the target is a field or lock, and the text is the action. */
-        STEP_BEFORE_HOLD(Category.THREAD, ""),
+        /** A step of a thread around a {@link #HOLD}. The target is a field or lock, the ID is the thread's number, and the text is the action. */
+        STEP(Category.THREAD, ""),
         /** A thread is held before a step. The position is the duration, which is 0 for a preemption. */
-        HOLD(Category.THREAD, "held before it"),
-        /** A step on a field or lock that a held thread has just used or is about to use. */
-        CONFLICTING_STEP(Category.THREAD, ""),
-        /** Any other step while a thread is held. */
-        OTHER_STEP(Category.THREAD, ""),
-        /** The step before which a thread was held. */
-        STEP_AFTER_HOLD(Category.THREAD, ""),
+        HOLD(Category.THREAD, "is held before it"),
         /** A wait returns without a notification. */
         SPURIOUS_WAKE_UP(Category.THREAD, "wakes up spuriously when it"),
         /** A thread ends with an exception, which the text describes. The origin is where it was thrown. */
@@ -116,7 +110,7 @@ public record Activity(
 
         /** Returns whether activities of this kind show how threads were interleaved. */
         public boolean isOfSchedule() {
-            return compareTo(STEP_BEFORE_HOLD) >= 0 && compareTo(SPURIOUS_WAKE_UP) <= 0;
+            return this == STEP || this == HOLD || this == SPURIOUS_WAKE_UP;
         }
 
         /** Returns whether activities of this kind change something outside the process: they send data or change a file. */

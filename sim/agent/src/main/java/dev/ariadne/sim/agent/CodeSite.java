@@ -17,6 +17,9 @@ public final class CodeSite {
         WRITE,
         MONITOR,
         CALL,
+        /** A step inside a collection of the JDK. */
+        INSIDE_CALL,
+        AFTER_CALL,
     }
 
     private static final Map<String, CodeSite> KNOWN = new HashMap<>();
@@ -103,6 +106,8 @@ public final class CodeSite {
             case READ, VOLATILE_READ -> "reads " + subject;
             case WRITE -> "writes " + subject;
             case MONITOR -> "locks " + subject;
+            case INSIDE_CALL -> "continues inside " + subject + "." + method;
+            case AFTER_CALL -> "continues after " + subject + "." + method;
             case CALL -> subject.isEmpty() ? "runs generated code" : "calls " + subject + "." + method;
         };
     }

@@ -150,9 +150,17 @@ final class ProgramMethod extends CallRewriter {
     }
 
     @Override
+    public void visitVarInsn(int opcode, int slot) {
+        if (opcode == Opcodes.ALOAD) {
+            points.loadsVariable(slot);
+        }
+        super.visitVarInsn(opcode, slot);
+    }
+
+    @Override
     public void visitLocalVariable(
             String name, String descriptor, @Nullable String signature, Label start, Label end, int index) {
-        points.declaresVariable(name, descriptor);
+        points.declaresVariable(name, descriptor, index);
         super.visitLocalVariable(name, descriptor, signature, start, end, index);
     }
 

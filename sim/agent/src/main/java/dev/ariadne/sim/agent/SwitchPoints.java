@@ -60,6 +60,10 @@ final class SwitchPoints {
     private final Map<String, String> fieldsOnLine = new HashMap<>();
 
     private String lastField = "";
+    private int lastVariable = -1;
+
+    /** The synchronized blocks on each local variable, by its slot. */
+    private final Map<Integer, List<CodeSite>> lockedVariables = new HashMap<>();
 
     /** Calls whose receiver is not a field, by the receiver's descriptor. */
     private final Map<String, List<CodeSite>> unnamed = new HashMap<>();
@@ -80,6 +84,7 @@ final class SwitchPoints {
     void atLine(int number) {
         if (number != line) {
             line = number;
+            lastVariable = -1;
             fieldsOnLine.clear();
             lastField = "";
         }
@@ -107,16 +112,27 @@ final class SwitchPoints {
         boolean loads = opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
         boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
         if (opcode == Opcodes.MONITORENTER) {
-            beforeMonitor(lastField.isEmpty() ? "a monitor" : lastField);
+            CodeSite site = beforeMonitor(lastField.isEmpty() ? "a monitor" : lastField);
+            if (lastField.isEmpty() && !site.equals(CodeSite.UNKNOWN)) {
+                lockedVariables.computeIfAbsent(lastVariable, any -> new ArrayList<>()).add(site);
+            }
         } else if (isOn && context.interleavesFields() && (loads || stores)) {
             emit("extraPoint", site(loads ? Kind.READ : Kind.WRITE, "an array element", ""));
         }
     }
 
-    void beforeMonitor(String subject) {
-        if (isOn) {
-            emit("at", site(Kind.MONITOR, subject, ""));
+    CodeSite beforeMonitor(String subject) {
+        if (!isOn) {
+            return CodeSite.UNKNOWN;
         }
+        CodeSite site = site(Kind.MONITOR, subject, "");
+        emit("at", site);
+        return site;
+    }
+
+    void loadsVariable(int slot) {
+        lastVariable = slot;
+        lastField = "";
     }
 
     /** Emits the code that precedes a call. Returns true if it has also emitted a replacement for the call. */
@@ -135,8 +151,9 @@ final class SwitchPoints {
             CodeSite site = call(type, name);
             emit("point", site);
             if (context.interleavesFields() && hasReceiver && copyReceiver(descriptor)) {
-                hook("enterCollection", "(Ljava/lang/Object;)V");
-            } 
+                push(call(Kind.INSIDE_CALL, type, name));
+                hook("enterCollection", "(Ljava/lang/Object;I)V");
+            }
             return beforeConcurrentWait(site, type, name, descriptor);
         } else if (SYNCHRONIZED.contains(type)) {
             emit("extraPoint", call(type, name));
@@ -163,11 +180,13 @@ final class SwitchPoints {
     /** Lets a new thread run before the next statement of the thread that started it. */
     void afterCall(int opcode, String type, String name, String descriptor) {
         if (isOn && opcode == Opcodes.INVOKEVIRTUAL && startsThread(type, name, descriptor)) {
-            hook("afterStart", "()V");
+            emit("extraPoint", call(Kind.AFTER_CALL, type, name));
         }
     }
 
-    void declaresVariable(String name, String descriptor) {
+    void declaresVariable(String name, String descriptor, int slot) {
+        String subject = name.equals("this") ? simpleName(context.name()) : name;
+        lockedVariables.getOrDefault(slot, List.of()).forEach(site -> site.subject(subject));
         if (unnamed.containsKey(descriptor) && !name.equals("this")) {
             variables.merge(descriptor, name, (first, second) -> first.equals(second) ? first : "");
         }
@@ -220,9 +239,13 @@ final class SwitchPoints {
     }
 
     private CodeSite call(String type, String name) {
+        return call(Kind.CALL, type, name);
+    }
+
+    private CodeSite call(Kind kind, String type, String name) {
         String descriptor = "L" + type + ";";
         String field = fieldsOnLine.get(descriptor);
-        CodeSite site = site(Kind.CALL, field == null ? simpleName(type) : field, name);
+        CodeSite site = site(kind, field == null ? simpleName(type) : field, name);
         if (field == null && !site.equals(CodeSite.UNKNOWN)) {
             unnamed.computeIfAbsent(descriptor, any -> new ArrayList<>()).add(site);
         }

@@ -33,6 +33,8 @@ public abstract class Guest {
     @Nullable
     Object collection;
 
+    int collectionSite;
+
     /** Set while this thread evaluates a condition of the test; see {@link DriverContext}. */
     boolean actsAsDriver;
 

@@ -51,19 +51,13 @@ public final class SiteHooks {
         }
     }
 
-    public static void afterStart() {
-        Guest guest = Guest.current();
-        if (guest != null && guest.hasExtraPoints) {
-            guest.point();
-        }
-    }
-
     // Steps inside the JDK's collections. Only the collection that the program has called counts, because the JDK's own
     // collections are shared between runs.
 
-    public static void enterCollection(@Nullable Object collection) {
+    public static void enterCollection(@Nullable Object collection, int site) {
         Guest guest = Guest.current();
         if (guest != null && guest.hasExtraPoints) {
+            guest.collectionSite = site;
             guest.collection =
                     collection instanceof HashSet ? Guest.UNSAFE.getReference(collection, MAP_OF_SET) : collection;
         }
@@ -74,6 +68,7 @@ public final class SiteHooks {
     public static void insideCollection(Object collection) {
         Guest guest = Guest.current();
         if (guest != null && guest.collection == collection) {
+            guest.site = guest.collectionSite;
             guest.point();
         }
     }

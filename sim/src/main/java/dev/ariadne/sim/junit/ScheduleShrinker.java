@@ -1,0 +1,64 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.story.Cause;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, and shrinks that plan. */
+final class ScheduleShrinker {
+    /** Causes that describe how a race ends, and not an alternative to it. */
+    private static final Set<Cause.Kind> SYMPTOMS =
+            Set.of(Cause.Kind.DEADLOCK, Cause.Kind.THREAD_DEATH, Cause.Kind.PROCESS_DEATH);
+
+    private ScheduleShrinker() {}
+
+    /**
+     * Returns nothing if the failure has another explanation, or needs no switch.
+     *
+     * @param traced a failing run whose faults have been shrunk
+     */
+    static Optional<FaultShrinker.Shrunk> shrink(SeedRunner runner, TracedRun traced, Duration limit) {
+        RunResult failed = traced.result();
+        Sim sim = failed.sim();
+        if (sim == null || failed.failure() == null || !mayBeRace(sim, traced.causes())) {
+            return Optional.empty();
+        }
+        List<Plan> expansions = Switches.expansions(sim.plan(), sim.schedule().switches());
+        if (expansions.isEmpty() || failsAlike(run(runner, Switches.withOnly(sim.plan(), List.of())), failed)) {
+            return Optional.empty();
+        }
+        for (Plan plan : expansions) {
+            RunResult planned = run(runner, plan);
+            if (failsAlike(planned, failed)) {
+                return Optional.of(FaultShrinker.shrink(runner, planned, limit));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Any change of the schedule also changes where a fault hits. The switches of a failure that a fault explains would therefore appear to be
+     * needed, although they are irrelevant.
+     */
+    private static boolean mayBeRace(Sim sim, List<Cause> causes) {
+        boolean hasFaults = !sim.plan().faults().isEmpty();
+        return sim.schedule().scheduling() == Scheduling.RANDOM
+                && causes.stream()
+                        .allMatch(cause -> SYMPTOMS.contains(cause.kind()) || (!hasFaults && cause.table() == null));
+    }
+
+    private static RunResult run(SeedRunner runner, Plan plan) {
+        return runner.run(plan.seed(), plan);
+    }
+
+    private static boolean failsAlike(RunResult trial, RunResult failed) {
+        return trial.sim() != null && Objects.equals(trial.kind(), failed.kind());
+    }
+}

@@ -1,0 +1,170 @@
+package races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** Tests that fail because of a race. {@link RacesTest} runs them and reads their reports. */
+@EnabledIf(Launches.IS_LAUNCHED)
+@SuppressWarnings({"NonAtomicVolatileUpdate", "WaitNotInLoop"})
+class RaceSamples {
+    private volatile int count;
+    private volatile int version;
+    private boolean isReady;
+
+    private static void concurrently(Runnable... tasks) throws InterruptedException {
+        List<Thread> threads = new ArrayList<>();
+        for (Runnable task : tasks) {
+            Thread thread = new Thread(task, "worker-" + (threads.size() + 1));
+            threads.add(thread);
+            thread.start();
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+    }
+
+    @SimTest(seeds = 50)
+    void register_after_send(Sim sim) {
+        sim.server("server", RpcClient.Server.class).readyOnPort(7000);
+        sim.client("caller", () -> new RpcClient("server", false).call(1));
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void volatile_increment(Sim sim) {
+        sim.client("app", () -> {
+            Runnable increment = () -> count++; // cause: increment
+            concurrently(increment, increment);
+            assertThat(count).isEqualTo(2);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void check_then_act_on_a_synchronized_list(Sim sim) {
+        sim.client("app", () -> {
+            List<String> names = Collections.synchronizedList(new ArrayList<>());
+            Runnable addOnce = () -> {
+                if (!names.contains("a")) {
+                    names.add("a"); // cause: add once
+                }
+            };
+            concurrently(addOnce, addOnce);
+            assertThat(names).hasSize(1);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void initialization_after_start(Sim sim) {
+        sim.client("app", () -> {
+            Thread worker = new Thread(() -> assertThat(isReady).isTrue(), "worker");
+            worker.start(); // cause: start
+            isReady = true;
+            worker.join();
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 200)
+    void one_reader_among_many_writers(Sim sim) {
+        sim.client("app", () -> {
+            List<Runnable> tasks = new ArrayList<>(Collections.nCopies(20, () -> {
+                version = 1;
+                count = 1; // cause: second write
+            }));
+            tasks.add(() -> assertThat(version).isLessThanOrEqualTo(count));
+            concurrently(tasks.toArray(Runnable[]::new));
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void wait_without_a_loop(Sim sim) {
+        sim.client("app", () -> {
+            Object lock = new Object();
+            synchronized (lock) {
+                long start = System.nanoTime();
+                lock.wait(1_000); // cause: wait
+                assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000);
+            }
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void await_without_a_loop(Sim sim) {
+        sim.client("app", () -> {
+            ReentrantLock lock = new ReentrantLock();
+            Condition never = lock.newCondition();
+            lock.lock();
+            try {
+                assertThat(never.awaitNanos(1_000_000_000)).isNotPositive(); // cause: await
+            } finally {
+                lock.unlock();
+            }
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void park_without_a_loop(Sim sim) {
+        sim.client("app", () -> {
+            long start = System.nanoTime();
+            LockSupport.parkNanos(1_000_000_000); // cause: park
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void locks_in_opposite_order(Sim sim) {
+        sim.client("app", () -> {
+            Object first = new Object();
+            Object second = new Object();
+            concurrently(() -> lockBoth(first, second), () -> lockBoth(second, first));
+        });
+        sim.run();
+    }
+
+    private void lockBoth(Object outer, Object inner) {
+        synchronized (outer) {
+            synchronized (inner) { // cause: inner lock
+                isReady = true;
+            }
+        }
+    }
+
+    @SimTest(seeds = 50, interleaveFields = true)
+    void array_increment(Sim sim) {
+        sim.client("app", () -> {
+            int[] counts = {0};
+            Runnable increment = () -> counts[0]++; // cause: array
+            concurrently(increment, increment);
+            assertThat(counts[0]).isEqualTo(2);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 100, interleaveFields = true)
+    void unsynchronized_set(Sim sim) {
+        sim.client("app", () -> {
+            Set<Integer> ids = new HashSet<>();
+            concurrently(() -> ids.add(1), () -> ids.add(2)); // cause: set
+            assertThat(ids).containsExactlyInAnyOrder(1, 2);
+        });
+        sim.run();
+    }
+}

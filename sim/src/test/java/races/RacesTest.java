@@ -1,0 +1,93 @@
+package races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import planted.SourceLines;
+import searching.Launches;
+
+/** Checks that the search finds each race of {@link RaceSamples}, and that the report names its source lines. */
+class RacesTest {
+    private static final Launches SAMPLES = new Launches(RaceSamples.class);
+
+    private static String report(String test, String... options) {
+        List<String> failures = SAMPLES.failures(test, options);
+        assertThat(failures).hasSize(1);
+        return failures.get(0);
+    }
+
+    private static String line(String mark) {
+        return SourceLines.of(RaceSamples.class, mark);
+    }
+
+    @Test
+    void response_that_overtakes_the_registration_of_its_request_is_explained_and_replays() throws IOException {
+        String report = report("register_after_send");
+
+        assertThat(report)
+                .contains("Race on pending in caller: thread \"reader\" calls pending.remove at "
+                        + SourceLines.of(RpcClient.class, "match") + ", before thread \"main\" calls pending.put at "
+                        + SourceLines.of(RpcClient.class, "register") + ".")
+                .contains(SourceLines.of(RpcClient.class, "send"));
+        String plan = Launches.find("-Dsim.plan=(\\S+)", report);
+        Path top = Path.of(System.getProperty("ariadne.top"));
+        assertThat(Files.readAllLines(top.resolve(plan)))
+                .contains("knob scheduling planned")
+                .filteredOn(line -> line.startsWith("fault "))
+                .singleElement()
+                .asString()
+                .startsWith("fault 0 hold node=2 site=races.RpcClient.call:");
+        assertThat(Files.readString(top.resolve(plan.replace(".plan", ".html"))))
+                .contains("Race on pending", "is held for");
+        assertThat(report("register_after_send", "plan=" + plan))
+                .contains(Launches.find("(hash \\w+)", report), "Race on pending");
+    }
+
+    @Test
+    void lost_volatile_increment_shows_the_read_and_the_write() {
+        assertThat(report("volatile_increment"))
+                .containsPattern("Race on count in app: thread \"worker-.\" reads count at " + line("increment")
+                        + ", before thread \"worker-.\" writes count");
+    }
+
+    @Test
+    void wait_without_a_loop_fails_after_a_spurious_wake_up() {
+        assertThat(report("wait_without_a_loop")).contains("Spurious wake-up on app", line("wait") + " returned");
+    }
+
+    @Tag("live")
+    @ParameterizedTest
+    @CsvSource({
+        "check_then_act_on_a_synchronized_list, calls names.add, add once",
+        "initialization_after_start, continues after worker.start, start",
+        "one_reader_among_many_writers, writes count, second write",
+        "array_increment, writes an array element, array",
+        "unsynchronized_set, continues inside ids.add, set",
+    })
+    void report_names_the_step_that_was_delayed(String test, String step, String mark) {
+        assertThat(report(test)).contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
+    }
+
+    @Tag("live")
+    @ParameterizedTest
+    @CsvSource({"await_without_a_loop, await", "park_without_a_loop, park"})
+    void conditions_and_parks_also_wake_up_spuriously(String test, String mark) {
+        assertThat(report(test)).contains("Spurious wake-up on app", line(mark) + " returned");
+    }
+
+    @Tag("live")
+    @Test
+    void deadlock_shows_the_switch_that_led_to_it() {
+        String report = report("locks_in_opposite_order");
+
+        assertThat(report).contains("Deadlock on app", "Thread switches that led to it:");
+        assertThat(report.substring(report.indexOf("Thread switches"))).contains("locks outer", line("inner lock"));
+    }
+}
