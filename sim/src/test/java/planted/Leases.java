@@ -42,7 +42,7 @@ public final class Leases {
         return "stored";
     }
 
-    /** Writes reports while it believes that it holds the lease. */
+    /** Writes reports while it assumes that it holds the lease. */
     public static final class Worker {
         private Worker() {}
 

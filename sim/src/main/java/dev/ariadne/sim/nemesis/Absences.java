@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Generates graceful stops and late starts, which are routine in operation. */
 final class Absences {
-    /** The minimum number of steps in a run, so that the stops can occur in different orders. */
+    /** The minimum number of stops and restarts in a run, so that they can occur in different orders. */
     private static final int STEPS_MIN = 4;
 
     private Absences() {}

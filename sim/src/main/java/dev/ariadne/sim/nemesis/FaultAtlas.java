@@ -20,7 +20,7 @@ public final class FaultAtlas {
         this.voterGroups = voterGroups;
     }
 
-    /** Returns whether the fault may begin now. Faults that corrupt nothing always may. */
+    /** Returns whether the fault may begin now. A fault that corrupts no data is always permitted. */
     boolean permits(Fault fault) {
         OptionalInt victim = victim(fault);
         return victim.isEmpty() || permits(victim.getAsInt());

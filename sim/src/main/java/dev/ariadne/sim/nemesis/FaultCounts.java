@@ -11,13 +11,16 @@ import java.util.TreeMap;
 final class FaultCounts {
     private final SortedMap<String, List<FaultCase>> cases = new TreeMap<>();
 
-    /** Returns the plan line that stands for a generated fault. The other lines prepare for it or follow it up. */
+    /**
+     * Returns the main plan line of a generated fault that has several lines. The other lines prepare for that line or
+     * follow it up.
+     */
     static TimedFault principal(String kind, List<TimedFault> lines) {
         boolean isPrepared = kind.equals(FaultKind.RESET.name()) || kind.equals(FaultKind.CRASH_IN_RECOVERY.name());
         return lines.get(isPrepared ? lines.size() - 1 : 0);
     }
 
-    /** Lists a kind, even if it never occurs. */
+    /** Includes a kind of fault in the counts, even if it never occurs. */
     void request(String kind) {
         cases.putIfAbsent(kind, new ArrayList<>());
     }

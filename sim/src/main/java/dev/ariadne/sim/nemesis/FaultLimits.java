@@ -32,7 +32,7 @@ public record FaultLimits(
         long driftMaxPpm,
         List<String> targets,
         boolean inOrder) {
-    /** The kinds of {@link #upTo(long)}. This list must not change, because that would change the runs of saved seeds. */
+    /** The default kinds of faults. This list must not change, because that would change the runs of saved seeds. */
     private static final List<FaultKind> USUAL = Stream.of(FaultKind.values())
             .filter(kind -> !kind.damages() && kind != FaultKind.WALL_CLOCK)
             .filter(kind -> kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
@@ -140,8 +140,9 @@ public record FaultLimits(
     }
 
     /**
-     * Returns the limits for one seed. If there are many kinds, every second seed gets only graceful stops, or one to four random kinds. Some
-     * bugs show only while all else is quiet, such as those of a member that falls far behind and then becomes the leader.
+     * Returns the limits for one seed. If there are many kinds, every second seed gets only graceful stops, or one to
+     * four random kinds. Some bugs appear only if no other fault interferes, for example when a member falls far behind
+     * and then becomes the leader.
      */
     public FaultLimits focused(long seed) {
         Draws draws = Draws.of(seed, "mix.focus");

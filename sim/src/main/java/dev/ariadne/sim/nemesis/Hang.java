@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Holds the messages to a node, and soon also those from it. At the end, the node receives responses to requests that it sent before the
- * others moved on. A leader may mistake these for current support.
+ * Holds the messages to a node, and soon also those from it. When the fault ends, the node receives outdated responses
+ * to its earlier requests. A deposed leader may mistake them for proof that it still has a quorum.
  */
 final class Hang {
-    /** The interval at which the target is resolved again. */
+    /** The interval at which the fault checks whether another node has taken over the role. */
     private static final long LOOK_NANOS = 1_000_000;
 
     private final Agenda agenda;

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /** The crashes, pauses and network faults of a traced run, whether the nemesis or the test caused them. */
 final class Disruptions {
-    /** The kinds of events in which the network drops or delays a packet, the most telling first. */
+    /** The kinds of events in which the network drops or delays a packet, the most significant first. */
     private static final ImmutableMap<String, String> NETWORK = ImmutableMap.of(
             "cut", "the network between %s and %s was partitioned",
             "reset", "the connections between %s and %s were reset",

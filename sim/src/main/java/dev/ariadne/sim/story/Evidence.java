@@ -41,7 +41,10 @@ final class Evidence {
         return chronicle.nameOf(machine);
     }
 
-    /** Returns whether the failure needs all faults of the run, or the run has only one. Whatever a fault did is then a suspect. */
+    /**
+     * Returns whether the failure needs all faults of the run, or the run has only one fault. Every effect of a fault
+     * is then a possible cause.
+     */
     boolean isEveryFaultSuspect() {
         return isShrunk || disruptions.faultCount() <= 1;
     }

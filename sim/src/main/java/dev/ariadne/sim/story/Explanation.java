@@ -14,7 +14,7 @@ import java.util.Map;
 public final class Explanation {
     public static final int WIDTH = 80;
 
-    /** The HTML page shows more. */
+    /** The maximum number of events in the text. The HTML page shows more. */
     private static final int EVENTS_MAX = 20;
 
     private static final int SHOWN_OF_EACH = 6;

@@ -37,7 +37,10 @@ final class Finding {
         return new Cause(kind, main.machine(), main.time(), summary, details, ordered, score);
     }
 
-    /** Returns an activity's source line and thread. One line often says little, so the library that it calls, or else its caller, is included. */
+    /**
+     * Returns an activity's source line and thread. A single line often explains little, so the text also names the
+     * library that the line calls, or else the line's caller.
+     */
     static String where(Activity activity) {
         Origin origin = activity.origin();
         if (origin.frames().isEmpty()) {

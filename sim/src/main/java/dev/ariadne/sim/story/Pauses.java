@@ -44,7 +44,10 @@ final class Pauses {
         return found;
     }
 
-    /** Considers each thread's first effect of each kind. Its later effects may already rest on fresh knowledge. */
+    /**
+     * Returns the most likely cause among each thread's first effects after the pause. Later effects may already be
+     * based on up-to-date knowledge.
+     */
     private static Optional<Cause> strongest(Evidence run, Pause pause, List<Activity> effects) {
         Set<String> seen = new TreeSet<>();
         List<Cause> candidates = new ArrayList<>();
@@ -60,7 +63,7 @@ final class Pauses {
         return candidates.stream().max(Comparator.comparingInt(Cause::score));
     }
 
-    /** Returns the effect with which another machine began to play the given effect's role during the pause, or null. */
+    /** Returns the effect by which another machine took over the role of the given effect during the pause, or null. */
     private static @Nullable Activity takeover(Pause pause, Activity effect, List<Activity> effects) {
         Map<Integer, List<Activity>> byMachine = new TreeMap<>();
         for (Activity other : effects) {
@@ -79,7 +82,10 @@ final class Pauses {
         return null;
     }
 
-    /** Distinguishes a machine that begins to work from one that continues at its usual pace. */
+    /**
+     * Returns whether an effect follows a period of inactivity. That distinguishes a machine that has taken over from
+     * one that continues at its usual pace.
+     */
     private static boolean endsIdleTime(List<Activity> played, int index) {
         long before = played.get(index).time() - played.get(index - 1).time();
         long after = index + 1 < played.size()
@@ -88,7 +94,10 @@ final class Pauses {
         return before >= IDLE_NANOS && before > 2 * after;
     }
 
-    /** Two effects have the same role if the same code performs them on the same target. Responses go to varying ports. */
+    /**
+     * Returns whether two effects have the same role, which means that the same code performs them on the same target.
+     * Ports are ignored for responses, because they vary.
+     */
     private static boolean haveSameRole(Activity one, Activity other) {
         return one.kind() == other.kind()
                 && (one.kind() == Kind.RESPONSE || one.target().equals(other.target()))
@@ -96,7 +105,7 @@ final class Pauses {
                 && one.origin().frames().equals(other.origin().frames());
     }
 
-    /** Returns the record that the effect's thread had last read the clock before this pause, or null. */
+    /** Returns the activity which records that the effect's thread last read the clock before this pause, or null. */
     private static @Nullable Activity staleClock(Evidence run, Pause pause, Activity effect) {
         Activity previous = effect.number() > 1 ? run.activities().get(effect.number() - 2) : effect;
         boolean isOfThisPause = previous.kind() == Kind.STALE_CLOCK

@@ -50,7 +50,10 @@ final class ProcessDeaths {
                         || (run.failureContains(run.name(exit.machine())) && run.failureMatches(ABOUT_EXIT)));
     }
 
-    /** An exception that the failure quotes is the failure itself, and does not explain it. */
+    /**
+     * Returns whether an exception may be the cause. If the failure quotes it, the exception is the failure itself and
+     * explains nothing.
+     */
     private static boolean isSuspect(Evidence run, Activity uncaught) {
         return !run.failureContains(uncaught.text())
                 && (isOfMainThread(uncaught)

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /** Builds the timeline of a run with machines. It shows what the programs did, instead of the packets and disk jobs that simulate it. */
 final class ProgramTimeline {
-    /** The events of machines that have no activity of their own. */
+    /** The kinds of simulator events that are shown for machines, because no activity of a program represents them. */
     private static final ImmutableSet<String> SHOWN =
             ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss");
 
@@ -85,7 +85,7 @@ final class ProgramTimeline {
         return entry.key() < 0 ? 1 : List.of("halt", "fail").contains(entry.kind()) ? 2 : 0;
     }
 
-    /** The lane's state already shows such an exit. */
+    /** Returns whether an activity is a normal exit. It needs no entry, because the machine's lane already shows it. */
     private static boolean isNormalExit(Activity activity) {
         return activity.kind() == Activity.Kind.EXIT && activity.target().equals("0");
     }

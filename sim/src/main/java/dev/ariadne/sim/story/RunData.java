@@ -136,7 +136,7 @@ final class RunData {
                 }
             }
         }
-        if (hasPrograms && fault.text().startsWith("power-loss")) { // it spares the clients
+        if (hasPrograms && fault.text().startsWith("power-loss")) { // a power loss does not hit the clients
             timeline.entries().stream()
                     .filter(entry -> entry.kind().equals("crash") && entry.time() == fault.time())
                     .forEach(entry -> affected.add(lanes.get(entry.subject())));
