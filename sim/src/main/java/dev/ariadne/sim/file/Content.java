@@ -29,7 +29,7 @@ abstract class Content {
         return false;
     }
 
-    /** Returns false for devices and pipes, whose size says nothing about how much can be read. */
+    /** Returns false for devices and pipes, whose size does not indicate how much can be read. */
     boolean isRegular() {
         return true;
     }
