@@ -87,8 +87,10 @@ public final class LoaderUser {
         LocateRegistry.createRegistry(1099);
         Files.writeString(Path.of("count"), counter.toString());
         try (ServerSocket server = new ServerSocket(80)) {
-            LoaderCollectionTest.report(loader);
-            server.accept().close();
+            LoaderCollectionTest.report(loader, counter);
+            synchronized (counter) {
+                server.accept().close();
+            }
         }
     }
 }

@@ -86,7 +86,7 @@ final class SparseBytes {
             int known = Math.max(0, Math.min(length, chunk.length - offset));
             into.put(chunk, known == 0 ? 0 : offset, known);
             if (known < length) {
-                into.put(new byte[length - known]);
+                into.put(FULL_OF_ZEROS, 0, length - known);
             }
             from += length;
         }

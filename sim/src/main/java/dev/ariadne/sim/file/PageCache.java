@@ -29,6 +29,9 @@ final class PageCache implements SharedMemory {
 
     private static final long WINDOW_MAX = 1 << 30;
 
+    /** Its length divides {@link #ALIGNMENT}. */
+    private static final byte[] ZEROS = new byte[16 * PAGE];
+
     final DiskFile file;
     final FileChannel channel;
 
@@ -62,7 +65,7 @@ final class PageCache implements SharedMemory {
                 windows.put(start, channel.map(MapMode.READ_WRITE, start, size));
             }
             loaded.add(missing);
-            forEachPage(loaded, missing.lowerEndpoint(), missing.upperEndpoint(), (position, memory) -> {
+            forEachPage(loaded, missing.lowerEndpoint(), missing.upperEndpoint(), true, (position, memory) -> {
                 if (!file.isHole(position)) {
                     memory.put(expected(position, memory.remaining()));
                 }
@@ -75,7 +78,7 @@ final class PageCache implements SharedMemory {
 
     @Override
     public void refresh(long from, long to) {
-        forEachPage(loaded, from, to, (position, memory) -> {
+        forEachPage(loaded, from, to, false, (position, memory) -> {
             ByteBuffer expected = expected(position, memory.remaining());
             if (!memory.equals(expected)) { // writing zeros over a hole would allocate real disk space
                 memory.put(expected);
@@ -85,7 +88,7 @@ final class PageCache implements SharedMemory {
 
     @Override
     public void collect(long from, long to, Pages dirty) {
-        forEachPage(writable, from, to, (position, memory) -> {
+        forEachPage(writable, from, to, false, (position, memory) -> {
             if (!memory.equals(expected(position, memory.remaining()))) {
                 dirty.add(position, memory);
             }
@@ -103,19 +106,41 @@ final class PageCache implements SharedMemory {
         }
     }
 
-    private void forEachPage(RangeSet<Long> within, long from, long to, Pages action) {
+    /**
+     * Visits the pages of a range, but may skip those that are empty in both the file and memory.
+     *
+     * @param isFresh whether the memory is known to hold zeros
+     */
+    private void forEachPage(RangeSet<Long> within, long from, long to, boolean isFresh, Pages action) {
         if (from >= to) {
             return;
         }
         for (Range<Long> range : within.subRangeSet(Range.closedOpen(from, to)).asRanges()) {
             long end = range.upperEndpoint();
             for (long at = range.lowerEndpoint(); at < end; ) {
-                Map.Entry<Long, ByteBuffer> window = windows.floorEntry(at);
-                int length = (int) Math.min(end - at, PAGE - at % PAGE);
-                action.add(at, window.getValue().slice((int) (at - window.getKey()), length));
+                int length = (int) Math.min(end - at, ZEROS.length);
+                if (at % ZEROS.length != 0 || !isEmpty(at, length, isFresh)) {
+                    length = (int) Math.min(end - at, PAGE - at % PAGE);
+                    action.add(at, memory(at, length));
+                }
                 at += length;
             }
         }
+    }
+
+    /** Whether both the file and memory have only zeros in a range. Most of a preallocated file does, such as an index of Kafka. */
+    private boolean isEmpty(long position, int length, boolean isFresh) {
+        for (int offset = 0; offset < length; offset += PAGE) {
+            if (!file.isHole(position + offset)) {
+                return false;
+            }
+        }
+        return isFresh || memory(position, length).equals(ByteBuffer.wrap(ZEROS, 0, length));
+    }
+
+    private ByteBuffer memory(long position, int length) {
+        Map.Entry<Long, ByteBuffer> window = windows.floorEntry(position);
+        return window.getValue().slice((int) (position - window.getKey()), length);
     }
 
     /**

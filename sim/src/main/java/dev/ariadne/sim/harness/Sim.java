@@ -43,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -597,6 +598,13 @@ public final class Sim {
     /** Registers an action for the end of the run, whether it passes or fails. Actions run in reverse order of registration. */
     public void atEnd(Runnable action) {
         atEnd.push(action);
+    }
+
+    /** Names the thread of a machine that is running. Any thread may call this, and the result may be stale. */
+    @Internal
+    public Optional<String> runningThread() {
+        Machines present = machines;
+        return present == null ? Optional.empty() : present.runningThread();
     }
 
     // Results.

@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
@@ -24,6 +25,8 @@ final class SeedRunner {
     private final Duration hang;
     private final SimTestRun simulation;
     private final OutputFolder folder;
+    private final LongSeeds longSeeds;
+    private final Simulation watched;
     private boolean isWarm;
 
     SeedRunner(ExtensionContext context) {
@@ -33,6 +36,8 @@ final class SeedRunner {
         hang = Duration.ofSeconds(settings.hangSeconds());
         simulation = new SimTestRun(context, settings.interleaveFields());
         folder = new OutputFolder(context);
+        longSeeds = new LongSeeds(folder.test(), System::nanoTime, line -> System.out.println(line));
+        watched = longSeeds.watching(simulation);
     }
 
     SimTest settings() {
@@ -93,16 +98,16 @@ final class SeedRunner {
                 plan,
                 trace,
                 listener -> plan == null
-                        ? Batch.runOnce(simulation, seed, budget, trace, limit, listener)
-                        : Batch.runOnce(simulation, plan, budget, trace, limit, listener));
+                        ? Batch.runOnce(watched, seed, budget, trace, limit, longSeeds.sampling(listener))
+                        : Batch.runOnce(watched, plan, budget, trace, limit, longSeeds.sampling(listener)));
     }
 
     BatchReport runBranches(List<Branch> branches, int threads, Batch.Listener listener) {
-        return Batch.runBranches(simulation, branches, budget, threads, hang, listener);
+        return Batch.runBranches(watched, branches, budget, threads, hang, longSeeds.sampling(listener));
     }
 
     BatchReport runEach(List<Long> seeds, int threads, Batch.Listener listener) {
         return Batch.runEach(
-                simulation, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, listener);
+                watched, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, longSeeds.sampling(listener));
     }
 }

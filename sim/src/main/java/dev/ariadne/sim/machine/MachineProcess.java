@@ -225,7 +225,17 @@ final class MachineProcess implements Booted, ThreadOwner {
             }
             space.reuseObstacle().ifPresent(machine.machines()::warn);
             body.giveBack(space);
+            releaseObjects();
         }
+    }
+
+    /** Drops the references to the program's objects, because pending events and the run's result keep this object alive. */
+    private void releaseObjects() {
+        statics.clear();
+        shutdownHooks.clear();
+        main = null;
+        commonPool = null;
+        delayer = null;
     }
 
     @Override

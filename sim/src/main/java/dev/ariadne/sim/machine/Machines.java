@@ -14,6 +14,7 @@ import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,12 @@ public final class Machines {
     /** Returns the warnings of this run, each once, in the order in which they first occurred. */
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /** See {@link Relay#describeRunning}. */
+    @Internal
+    public Optional<String> runningThread() {
+        return relay.describeRunning();
     }
 
     /** Records something that the user should know but that does not fail the run. Warnings do not affect the run's hash. */

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * which drops the event if the incarnation is dead and holds it during a boot or a pause. An event that throws ends the incarnation.
  */
 final class Incarnation implements ThreadedHost, Receiver {
+    /** A timer with a longer delay, over a century, never fires. Its deadline could overflow, and it would then block all other timers. */
+    private static final long DELAY_MAX_NANOS = Long.MAX_VALUE / 2;
+
     final Supervisor supervisor;
     final SimProcess process;
     final Cursor cursor = new Cursor();
@@ -250,6 +253,7 @@ final class Incarnation implements ThreadedHost, Receiver {
             running.ended();
         }
         held.clear();
+        timers.clear(); // they refer to the objects of the process
         if (alarm != null) {
             alarm.cancel();
         }
@@ -294,8 +298,10 @@ final class Incarnation implements ThreadedHost, Receiver {
         checkArgument(delayNanos >= 0, "delay %s is negative", delayNanos);
         checkOnLoop("set a timer");
         Timer timer = new Timer(supervisor.world.following(action));
-        timers.add(now() + delayNanos, timer);
-        setAlarm();
+        if (delayNanos <= DELAY_MAX_NANOS) {
+            timers.add(now() + delayNanos, timer);
+            setAlarm();
+        }
         return timer;
     }
 

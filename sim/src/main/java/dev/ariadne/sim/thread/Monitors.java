@@ -373,6 +373,13 @@ public final class Monitors {
 
     // The table.
 
+    /** Drops all monitors, after the last thread of a process has ended. Killed threads do not release their monitors. */
+    void clear() {
+        objects = new Object[0];
+        table = new Monitor[0];
+        size = 0;
+    }
+
     /** Searches from the end, because a thread usually leaves the monitor that was added last. */
     private @Nullable Monitor find(Object object) {
         @Nullable Object[] all = objects;

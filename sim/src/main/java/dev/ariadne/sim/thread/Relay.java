@@ -5,6 +5,7 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.World;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ public final class Relay {
     /** Ends the carriers, after the simulated threads have ended. */
     public void end() {
         carriers.close();
+        first = null;
+        running = null;
     }
 
     /** Gives a thread the turn: immediately, or as soon as the yielding thread has completed this event. */
@@ -123,6 +126,14 @@ public final class Relay {
     SimThread running(SimThread otherwise) {
         SimThread last = running;
         return last == null ? otherwise : last;
+    }
+
+    /** Names the thread that has the turn, for a progress report. Any thread may call this, and the result may be stale. */
+    public Optional<String> describeRunning() {
+        SimThread last = running;
+        return last == null || !isOpen
+                ? Optional.empty()
+                : Optional.of(last.thread().getName() + " on " + last.threads.owner.name());
     }
 
     boolean isMoved() {

@@ -82,6 +82,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** The number of slices that the thread has spent reading the clock since it last blocked. */
     private int clockSpins;
 
+    private final ClockPolling polling = new ClockPolling();
+
     /** The trace event that made this thread ready. */
     int cause;
 
@@ -357,6 +359,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         checkAlive();
         if (!isTurning) {
             clockSpins = 0;
+            polling.reset();
         }
         state = State.WAITING;
         wakesOnInterrupt = isInterruptible;
@@ -819,6 +822,10 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     public long nanoTime() {
         checkAlive();
         threads.detail("clock", label);
+        long pause = threads.scheduling() == Scheduling.LEGACY ? 0 : polling.pauseNanos(cpuNanos);
+        if (pause > 0) {
+            computeFor(pause);
+        }
         return threads.nanoTime(this);
     }
 

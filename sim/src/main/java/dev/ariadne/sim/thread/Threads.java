@@ -281,5 +281,8 @@ public final class Threads {
             }
             left = heldUp;
         } while (left.size() < before);
+        if (all.isEmpty()) {
+            monitors.clear();
+        }
     }
 }

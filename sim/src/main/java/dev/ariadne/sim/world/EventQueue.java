@@ -62,6 +62,11 @@ public final class EventQueue {
         return actions[0];
     }
 
+    public void clear() {
+        Arrays.fill(actions, null);
+        size = 0;
+    }
+
     public Runnable removeFirst() {
         Runnable first = actions[0];
         checkState(size > 0 && first != null, "no event left");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Trace;
+import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,8 +22,11 @@ import programs.LoaderUser;
 public class LoaderCollectionTest {
     private static final List<ClassLoader> REPORTED = new ArrayList<>();
 
+    private static final List<WeakReference<Object>> OBJECTS = new ArrayList<>();
+
     /** Called by {@link LoaderUser}, which shares this class with the test. */
-    public static void report(ClassLoader loader) {
+    public static void report(ClassLoader loader, Object object) {
+        OBJECTS.add(new WeakReference<>(object));
         REPORTED.add(loader);
     }
 
@@ -39,6 +43,15 @@ public class LoaderCollectionTest {
         assertCollected(runTwiceFromFiles());
     }
 
+    @Test
+    void a_finished_run_does_not_retain_the_objects_of_its_processes() throws Exception {
+        Sim sim = play(getClass().getClassLoader());
+        REPORTED.clear();
+        assertThat(OBJECTS).hasSize(2);
+        assertCollected(OBJECTS);
+        Reference.reachabilityFence(sim);
+    }
+
     private static List<WeakReference<ClassLoader>> runTwiceFromFiles() throws Exception {
         Path classes = Path.of(LoaderUser.class
                 .getProtectionDomain()
@@ -50,7 +63,8 @@ public class LoaderCollectionTest {
         }
     }
 
-    private static List<WeakReference<ClassLoader>> runTwice(ClassLoader programs, String... arguments) {
+    private static Sim play(ClassLoader programs, String... arguments) {
+        OBJECTS.clear();
         Sim sim = Sim.play(
                 run -> {
                     Machine machine = run.machine("one", programs);
@@ -64,6 +78,11 @@ public class LoaderCollectionTest {
                 Budget.USUAL,
                 new Trace());
         assertThat(sim.violation()).isNull();
+        return sim;
+    }
+
+    private static List<WeakReference<ClassLoader>> runTwice(ClassLoader programs, String... arguments) {
+        Sim sim = play(programs, arguments);
         List<WeakReference<ClassLoader>> loaders =
                 REPORTED.stream().map(WeakReference::new).toList();
         REPORTED.clear();
@@ -71,10 +90,10 @@ public class LoaderCollectionTest {
         return loaders;
     }
 
-    private static void assertCollected(List<WeakReference<ClassLoader>> loaders) throws Exception {
-        for (int i = 0; i < 10 && loaders.stream().anyMatch(loader -> !loader.refersTo(null)); i++) {
+    private static <T> void assertCollected(List<WeakReference<T>> references) throws Exception {
+        for (int i = 0; i < 10 && references.stream().anyMatch(reference -> !reference.refersTo(null)); i++) {
             System.gc();
         }
-        assertThat(loaders).allMatch(loader -> loader.refersTo(null));
+        assertThat(references).allMatch(reference -> reference.refersTo(null));
     }
 }

@@ -74,7 +74,18 @@ public final class Names {
     /** Returns whether {@link #getName} must replace {@code Class.getName}. */
     public static boolean mayBeUnstable(Class<?> type) {
         Object known = Guest.UNSAFE.getReference(type, NAME);
-        return (known == null || isAlias((String) known) || type.isHidden()) && Guest.isHere();
+        return (known == null || isAlias((String) known) || endsWithAddress((String) known)) && Guest.isHere();
+    }
+
+    /** Recognizes the name of a hidden class. {@code Class.isHidden} is a native call, which is too slow for every {@code getName}. */
+    private static boolean endsWithAddress(String name) {
+        for (int at = name.length() - 1; at > 1; at--) {
+            char digit = name.charAt(at);
+            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+                return digit == 'x' && name.charAt(at - 2) == '/';
+            }
+        }
+        return false;
     }
 
     /** @deprecated use {@link #mayBeUnstable} */
