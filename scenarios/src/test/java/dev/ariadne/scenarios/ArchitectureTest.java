@@ -51,6 +51,8 @@ class ArchitectureTest {
                     "kvstore.machine",
                     "kvstore.server",
                     "kvstore.client",
+                    "kvstore.internal.metrics",
+                    "kvstore.internal.http",
                     "kvstore.host",
                     "kvstore.cli"),
             List.of(
@@ -119,6 +121,7 @@ class ArchitectureTest {
     private static final String[] REAL_WORLD = {
         "dev.ariadne.raft.host..",
         "dev.ariadne.kvstore.host..",
+        "dev.ariadne.kvstore.internal..",
         "dev.ariadne.kvstore.cli..",
         "dev.ariadne.sim.hook..",
         "dev.ariadne.sim.agent..",
@@ -222,7 +225,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_http_server_and_the_load_generator_use_netty = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.ariadne.kvstore.host..")
+            .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.kvstore.internal.http..")
             .and()
             .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.bench\\.LoadGenerator.*")
             .should()
@@ -232,7 +235,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_host_packages_use_logging_and_metrics = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.raft.host..")
+            .resideOutsideOfPackages(
+                    "dev.ariadne.kvstore.host..", "dev.ariadne.kvstore.internal.metrics..", "dev.ariadne.raft.host..")
             .and()
             // These hooks handle the loggers of machines.
             .haveNameNotMatching("dev\\.ariadne\\.sim\\.hook\\.(FirstValues.*|StaticHooks|RuntimeBeans\\$Logging)")

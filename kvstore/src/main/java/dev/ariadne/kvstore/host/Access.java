@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.kvstore.internal.http.Tokens;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Pem;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.kvstore.internal.http.V1Api;
 import dev.ariadne.raft.host.Address;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.internal.http.Batch;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -6,6 +6,8 @@ import com.google.common.collect.Lists;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.internal.http.Batch;
+import dev.ariadne.kvstore.internal.http.V1Api;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;

@@ -3,6 +3,8 @@ package dev.ariadne.kvstore.host;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.internal.http.ConnectionLimits;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.host.OpenFiles;
 import java.time.Duration;
 
@@ -65,6 +67,21 @@ public record HttpLimits(
                 "the size limit for all bodies (%s bytes) must not be less than the limit for one body (%s bytes)",
                 bodiesBytesMax,
                 bodyBytesMax);
+    }
+
+    /** Returns the limits that the HTTP server enforces itself. */
+    @Internal
+    public ConnectionLimits forConnections() {
+        return new ConnectionLimits(
+                connectionsMax,
+                lineBytesMax,
+                headersBytesMax,
+                bodyBytesMax,
+                bodiesBytesMax,
+                pipelinedMax,
+                requestNanos,
+                answerNanos,
+                idleNanos);
     }
 
     private static void requirePositive(String name, long value) {

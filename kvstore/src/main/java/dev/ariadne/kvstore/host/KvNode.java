@@ -3,6 +3,9 @@ package dev.ariadne.kvstore.host;
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.host.MembershipMonitor.Standing;
+import dev.ariadne.kvstore.internal.http.ApiServer;
+import dev.ariadne.kvstore.internal.http.HttpApi;
+import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
@@ -50,7 +53,7 @@ public final class KvNode implements Closeable {
      */
     private static final long DRAIN_MILLIS = 3_000;
 
-    private static final long HAND_OVER_PAUSE_NANOS = 10_000_000;
+    private static final long TRANSFER_PAUSE_NANOS = 10_000_000;
 
     private final KvNodeConfig config;
     private final NodeLoop loop;
@@ -65,7 +68,7 @@ public final class KvNode implements Closeable {
     private final ApiServer http;
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeLog log;
-    private final LoopQueries questions;
+    private final LoopQueries queries;
 
     /** Used only on the node loop. */
     private final OutageDetector outages;
@@ -147,7 +150,12 @@ public final class KvNode implements Closeable {
         outbox = new CoalescingOutbox(transport);
         pacing = new PacingOutbox(outbox, loop::now);
         open.push(transport);
-        http = new ApiServer(config.clients(), config.http(), config.security(), config.pollNanos(), refusals);
+        http = new ApiServer(
+                config.clients(),
+                config.http().forConnections(),
+                config.security().forServerAt(config.clients()),
+                config.pollNanos(),
+                refusals);
         open.push(http);
         NodeDisk disk = NodeDisk.open(config);
         open.push(disk);
@@ -156,7 +164,7 @@ public final class KvNode implements Closeable {
         open.push(workers);
         server = new KvServer(config.server(), machine -> disk.recover(files -> replica(files, workers, machine)));
         view = new NodeView(server, transport, loop);
-        questions = new LoopQueries(loop);
+        queries = new LoopQueries(loop);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         Identity self = server.node().identity();
         snapshotIndex = server.node().snapshotIndex();
@@ -192,15 +200,15 @@ public final class KvNode implements Closeable {
         loop.start(new LoopAdapter(backend));
         transport.start(self, http.port(), known, new PeerReceiver());
         http.start(new HttpApi(backend, metrics));
-        MembershipMonitor membershipWatch = new MembershipMonitor(
+        MembershipMonitor monitor = new MembershipMonitor(
                 self,
                 wire,
                 this::standing,
                 operation -> LoopQueries.await(backend.execute(operation)),
                 listener::removed,
                 loop::fail);
-        open.push(membershipWatch);
-        membershipWatch.start();
+        open.push(monitor);
+        monitor.start();
         log.started(self, clients(), config.listen(), config.data());
     }
 
@@ -209,15 +217,15 @@ public final class KvNode implements Closeable {
      * {@link MembershipMonitor} thread calls this periodically.
      */
     private @Nullable Standing standing() {
-        Long durable = questions.await(now -> server.node().durableCommit());
+        Long durable = queries.await(now -> server.node().durableCommit());
         if (durable != null) {
             mark(durable);
         }
-        Map<Identity, Promised> heard = questions.await(now -> server.node().promises());
+        Map<Identity, Promised> heard = queries.await(now -> server.node().promises());
         if (heard != null) {
             note(heard);
         }
-        return questions.await(now -> new Standing(view.leader(), view.membership()));
+        return queries.await(now -> new Standing(view.leader(), view.membership()));
     }
 
     /** Persists the commit index. A failure loses no data; it only weakens the detection of a truncated log. */
@@ -273,18 +281,18 @@ public final class KvNode implements Closeable {
     public void shutdown() throws IOException {
         log.stopping();
         http.stopAccepting();
-        handOver();
+        transferLeadership();
         http.drain(DRAIN_MILLIS);
         close();
     }
 
     /** Tries to transfer leadership, for at most two election timeouts. */
-    private void handOver() {
+    private void transferLeadership() {
         long start = System.nanoTime();
-        long patience = 2L * config.raft().electionTicks() * config.raft().tickNanos();
+        long timeout = 2L * config.raft().electionTicks() * config.raft().tickNanos();
         boolean asked = false;
-        while (System.nanoTime() - start < patience) {
-            Boolean leads = questions.await(now -> askToLead(now));
+        while (System.nanoTime() - start < timeout) {
+            Boolean leads = queries.await(now -> startLeadershipTransfer(now));
             if (leads == null || !leads) {
                 if (asked) {
                     log.handedOver(true);
@@ -292,13 +300,13 @@ public final class KvNode implements Closeable {
                 return;
             }
             asked = true;
-            LockSupport.parkNanos(HAND_OVER_PAUSE_NANOS);
+            LockSupport.parkNanos(TRANSFER_PAUSE_NANOS);
         }
         log.handedOver(false);
     }
 
     /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
-    private boolean askToLead(long now) {
+    private boolean startLeadershipTransfer(long now) {
         RaftNode node = server.node();
         Optional<NodeId> successor = node.status().progress().entrySet().stream()
                 .filter(peer -> !peer.getKey().equals(config.nodeId())
@@ -389,7 +397,7 @@ public final class KvNode implements Closeable {
             }
             transport.leads(server.node().isLeader());
             log.diskIsFull(server.node().isDiskFull());
-            tellOfContradicting(server.node().contradicting());
+            reportContradicting(server.node().contradicting());
             if (server.node().snapshotIndex() > snapshotIndex) {
                 snapshotIndex = server.node().snapshotIndex();
                 metrics.snapshotTaken();
@@ -397,7 +405,7 @@ public final class KvNode implements Closeable {
             }
         }
 
-        private void tellOfContradicting(Map<NodeId, String> now) {
+        private void reportContradicting(Map<NodeId, String> now) {
             now.forEach((member, line) -> {
                 if (!contradicting.containsKey(member)) {
                     refusals.accept(line);
@@ -427,7 +435,7 @@ public final class KvNode implements Closeable {
                     pacing.heard(message);
                     server.receive(now, message);
                 } else {
-                    view.dropsMessageOfStranger();
+                    view.droppedMessageFromNonMember();
                 }
             });
         }
@@ -439,12 +447,12 @@ public final class KvNode implements Closeable {
 
         @Override
         public @Nullable Snapshot membership() {
-            return questions.await(now -> view.membership());
+            return queries.await(now -> view.membership());
         }
 
         @Override
         public @Nullable Promised promisedBy(Identity other) {
-            return questions.await(now -> server.node().promisedBy(other));
+            return queries.await(now -> server.node().promisedBy(other));
         }
     }
 }

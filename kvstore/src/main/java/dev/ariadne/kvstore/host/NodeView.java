@@ -1,5 +1,8 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.kvstore.internal.http.JsonObject;
+import dev.ariadne.kvstore.internal.http.Membership;
+import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.host.NodeLoop;
@@ -27,7 +30,7 @@ final class NodeView {
         this.loop = loop;
     }
 
-    void dropsMessageOfStranger() {
+    void droppedMessageFromNonMember() {
         strangersMessages++;
     }
 

@@ -3,6 +3,10 @@ package dev.ariadne.kvstore.host;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.file.Files.mismatch;
 
+import dev.ariadne.kvstore.internal.http.AccessControl;
+import dev.ariadne.kvstore.internal.http.ServerSecurity;
+import dev.ariadne.kvstore.internal.http.Tokens;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Pem;
 import dev.ariadne.raft.host.Wire;
@@ -151,13 +155,16 @@ public final class Security {
         return clients;
     }
 
-    /** Returns whether the node requests client certificates. They are optional, because a token is also accepted. */
-    boolean asksForCertificates() {
+    /** Returns whether the node requests client certificates. */
+    private boolean asksForCertificates() {
         return files.clientCa() != null;
     }
 
-    AccessControl access(Address clientsAddress) {
-        return new AccessControl(users, administrators, asksForCertificates(), isLoopback(clientsAddress));
+    /** Returns the settings of an HTTP server that listens at the given address. */
+    @Internal
+    public ServerSecurity forServerAt(Address address) {
+        AccessControl control = new AccessControl(users, administrators, asksForCertificates(), isLoopback(address));
+        return new ServerSecurity(clients, asksForCertificates(), control);
     }
 
     /** Returns the credentials for requests to other nodes, which are assumed to have the same settings. */

@@ -1,14 +1,13 @@
 /**
- * Runs the store on real threads, disks and sockets. This package contains the complete node, its HTTP server, and the
- * blocking and asynchronous Java clients. It is the only package that uses Netty, and its code never blocks an event
- * loop.
+ * Runs the store on real threads, disks and sockets. This package contains the complete node, and the blocking and
+ * asynchronous Java clients.
  *
  * <p>Outside {@code /v1/}, the HTTP API is that of etcd's raftexample, with three differences: a PUT returns only after
  * it is committed, a GET is linearizable, and every node forwards requests to the leader. A response therefore holds
  * for the whole cluster, regardless of the node that sent it.
  *
  * <p>A joining node gets the cluster ID from the members, generates a random incarnation, and commits it before it
- * participates (see {@link dev.ariadne.kvstore.host.ClusterJoin}). In contrast, raftexample admits any node that is
+ * participates. In contrast, raftexample admits any node that is
  * started with the join flag.
  */
 @NullMarked

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("live")
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT) // the tests mostly wait
-abstract class KvNodeFixture {
+public abstract class KvNodeFixture {
     /** A 200 ms election timeout and frequent snapshots. */
     static final RaftNodeConfig RAFT = electingAfter(20);
 
@@ -119,7 +119,7 @@ abstract class KvNodeFixture {
         MoreFiles.deleteRecursively(data(id), RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
-    static void eventually(String what, Callable<Boolean> condition) throws Exception {
+    public static void eventually(String what, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         while (!condition.call()) {
             if (System.nanoTime() - start > DEADLINE_NANOS) {

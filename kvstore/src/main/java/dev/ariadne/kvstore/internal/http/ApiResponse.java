@@ -1,0 +1,101 @@
+package dev.ariadne.kvstore.internal.http;
+
+import dev.ariadne.raft.log.Bytes;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP response.
+ *
+ * @param rest the streamed content of unknown length, or null if {@code body} is complete
+ */
+record ApiResponse(
+        int status,
+        String contentType,
+        Bytes body,
+        Map<String, String> headers,
+        @Nullable HttpParts rest) {
+    static final ApiResponse NO_CONTENT = new ApiResponse(204, "", Bytes.EMPTY, Map.of());
+
+    ApiResponse(int status, String contentType, Bytes body, Map<String, String> headers) {
+        this(status, contentType, body, headers, null);
+    }
+
+    static ApiResponse parts(HttpParts parts) {
+        return new ApiResponse(200, "application/octet-stream", Bytes.EMPTY, Map.of(), parts);
+    }
+
+    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String JSON = "application/json";
+
+    static ApiResponse bytes(Bytes body) {
+        return new ApiResponse(200, "application/octet-stream", body, Map.of());
+    }
+
+    static ApiResponse json(JsonObject json) {
+        return json(200, json);
+    }
+
+    private static ApiResponse json(int status, JsonObject json) {
+        return new ApiResponse(status, JSON, Bytes.utf8(json + "\n"), Map.of());
+    }
+
+    static ApiResponse text(String contentType, Bytes text) {
+        return new ApiResponse(200, contentType, text, Map.of());
+    }
+
+    /** Returns a response whose body is one line of plain text. */
+    static ApiResponse line(int status, String text) {
+        return new ApiResponse(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
+    }
+
+    static ApiResponse notAllowed(String allowed) {
+        return line(405, "the allowed methods are " + allowed).with("Allow", allowed);
+    }
+
+    ApiResponse with(String header, String value) {
+        Map<String, String> all = new TreeMap<>(headers);
+        all.put(header, value);
+        return new ApiResponse(status, contentType, body, all, rest);
+    }
+
+    /** Returns this response as a completed future. */
+    CompletableFuture<ApiResponse> atOnce() {
+        return CompletableFuture.completedFuture(this);
+    }
+
+    /**
+     * Converts a plain-text response to a JSON object with the fields {@code error} and {@code message}. Other
+     * responses are unchanged.
+     */
+    ApiResponse lineInJson() {
+        if (!contentType.equals(TEXT)) {
+            return this;
+        }
+        JsonObject json = new JsonObject()
+                .with("error", error(status))
+                .with("message", body.toUtf8().strip());
+        ApiResponse answer = json(status, json);
+        return new ApiResponse(status, JSON, answer.body(), headers);
+    }
+
+    private static String error(int status) {
+        return switch (status) {
+            case 400 -> "malformed";
+            case 401 -> "unauthorized";
+            case 403 -> "forbidden";
+            case 404 -> "not-found";
+            case 405 -> "not-allowed";
+            case 408 -> "too-slow";
+            case 409 -> "conflict";
+            case 410 -> "gone";
+            case 412 -> "condition-failed";
+            case 413, 414, 431 -> "too-large";
+            case 503 -> "not-done";
+            case 504 -> "unknown-outcome";
+            default -> "internal";
+        };
+    }
+}

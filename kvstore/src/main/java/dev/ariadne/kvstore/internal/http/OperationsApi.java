@@ -1,0 +1,82 @@
+package dev.ariadne.kvstore.internal.http;
+
+import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
+import dev.ariadne.kvstore.internal.metrics.NodeSample;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Serves the routes for monitoring and orchestration.
+ *
+ * <pre>
+ * GET /health    200 if the node responds and neither its disk nor its state machine has failed; otherwise 503
+ * GET /ready     200 if the node knows a leader, trusts the leader's certificate, and has applied nearly all
+ *                entries known to be committed; otherwise 503
+ * GET /metrics   Prometheus metrics
+ * </pre>
+ */
+final class OperationsApi {
+    static final String HEALTH = "/health";
+    static final String READY = "/ready";
+    static final String METRICS = "/metrics";
+
+    /** The maximum number of committed but unapplied entries on a ready node. */
+    private static final long BEHIND_MAX = 1_000;
+
+    private final HttpApi.Backend backend;
+    private final NodeMetrics metrics;
+
+    OperationsApi(HttpApi.Backend backend, NodeMetrics metrics) {
+        this.backend = backend;
+        this.metrics = metrics;
+    }
+
+    static boolean has(String path) {
+        return path.equals(HEALTH) || path.equals(READY) || path.equals(METRICS);
+    }
+
+    CompletableFuture<ApiResponse> answer(String method, String path) {
+        if (!method.equals("GET")) {
+            String reserved =
+                    path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
+            return ApiResponse.line(405, reserved).with("Allow", "GET").atOnce();
+        }
+        CompletableFuture<Optional<NodeSample>> sampled = backend.sample();
+        return switch (path) {
+            case HEALTH -> sampled.thenApply(OperationsApi::health);
+            case READY -> sampled.thenCompose(this::ready);
+            // Render the metrics on another thread, so that the node loop is not delayed.
+            default ->
+                sampled.thenApplyAsync(
+                        sample -> ApiResponse.text(NodeMetrics.CONTENT_TYPE, metrics.text(sample.orElse(null))));
+        };
+    }
+
+    private static ApiResponse health(Optional<NodeSample> sample) {
+        if (sample.isEmpty()) {
+            return unavailable("this node is not responding");
+        }
+        String failure = sample.get().failure();
+        return failure == null ? ApiResponse.line(200, "ok") : unavailable(failure);
+    }
+
+    private CompletableFuture<ApiResponse> ready(Optional<NodeSample> sample) {
+        if (sample.isEmpty() || sample.get().failure() != null) {
+            return health(sample).atOnce();
+        }
+        NodeId leader = sample.get().status().leader();
+        if (leader == null) {
+            return unavailable("this node has no leader").atOnce();
+        } else if (sample.get().behind() > BEHIND_MAX) {
+            return unavailable("this node still has to apply " + sample.get().behind() + " entries")
+                    .atOnce();
+        }
+        return backend.distrust(leader)
+                .thenApply(trouble -> trouble.map(OperationsApi::unavailable).orElse(ApiResponse.line(200, "ready")));
+    }
+
+    private static ApiResponse unavailable(String why) {
+        return ApiResponse.line(503, why).with("Retry-After", "1");
+    }
+}

@@ -1,0 +1,114 @@
+package dev.ariadne.kvstore.internal.http;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation.Read;
+import dev.ariadne.kvstore.command.KvReply;
+import dev.ariadne.kvstore.command.Operation;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the outcome of an operation to an HTTP response. */
+final class OutcomeResponses {
+    private static final String REVISION = "Revision";
+
+    private OutcomeResponses() {}
+
+    static ApiResponse of(Operation operation, Outcome outcome) {
+        if (outcome instanceof Outcome.Done done) {
+            return of(done.result());
+        } else if (outcome instanceof Outcome.Refused refused) {
+            return refused.last() == KvReply.Reason.CHANGE_REFUSED
+                    ? ApiResponse.line(409, reason(refused.last()))
+                    : ApiResponse.line(503, "nothing was done: " + reason(refused.last()))
+                            .with("Retry-After", "1");
+        } else if (outcome instanceof Outcome.Unknown) {
+            return ApiResponse.line(
+                    504,
+                    operation instanceof Read
+                            ? "the request timed out"
+                            : "the request timed out and the outcome is unknown: it may have taken effect, or may still do so");
+        }
+        throw new AssertionError(outcome);
+    }
+
+    private static String reason(KvReply.@Nullable Reason last) {
+        if (last == null) {
+            return "no node responded in time";
+        }
+        return switch (last) {
+            case NOT_LEADER -> "no leader was found in time";
+            case BUSY -> "too many requests are pending";
+            case STOPPED -> "no reachable node is accepting requests";
+            case DISK_FULL -> "the leader's disk is full";
+            case CHANGE_REFUSED ->
+                "the membership change was rejected: another change is in progress, or this change is invalid for"
+                        + " the current members; check /v1/members and retry";
+        };
+    }
+
+    private static ApiResponse of(Result result) {
+        if (result instanceof Result.Value value) {
+            Bytes bytes = value.value();
+            return bytes == null
+                    ? ApiResponse.line(404, "there is no such key")
+                    : ApiResponse.bytes(bytes).with(REVISION, Long.toString(value.revision()));
+        } else if (result instanceof Result.Written written) {
+            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(written.revision()));
+        } else if (result instanceof Result.Swapped swapped) {
+            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(swapped.revision()));
+        } else if (result instanceof Result.MembersChanged || result instanceof Result.TransferBegun) {
+            return ApiResponse.NO_CONTENT;
+        } else if (result instanceof Result.Deleted deleted) {
+            return deleted.existed() ? ApiResponse.NO_CONTENT : ApiResponse.line(404, "there was no such key");
+        } else {
+            return ofFailure(result);
+        }
+    }
+
+    private static String names(List<NodeId> nodes) {
+        return nodes.stream().map(node -> "node " + node).collect(Collectors.joining(" and "));
+    }
+
+    private static ApiResponse ofFailure(Result result) {
+        if (result instanceof Result.NotSwapped not) {
+            return ApiResponse.line(
+                    412,
+                    not.actual() == null
+                            ? "nothing was changed: there is no such key"
+                            : "nothing was changed: the key has another value");
+        } else if (result instanceof Result.RevisionDiffers differs) {
+            return ApiResponse.line(
+                            412,
+                            differs.actual() == 0
+                                    ? "nothing was changed: there is no such key"
+                                    : "nothing was changed: the key has revision " + differs.actual())
+                    .with(REVISION, Long.toString(differs.actual()));
+        } else if (result instanceof Result.NotCaughtUp not) {
+            return ApiResponse.line(
+                    409,
+                    "the learner has not caught up and could block commits as a voter: it is known to have "
+                            + not.match() + " of " + not.commit() + " entries; retry later");
+        } else if (result instanceof Result.NoMajority none) {
+            return ApiResponse.line(
+                    409,
+                    "nothing was changed: without " + names(none.missing())
+                            + " the new configuration has no responsive majority, and the cluster would stop permanently;"
+                            + " restart the missing nodes, wait for them to catch up, or remove them first");
+        } else if (result instanceof Result.SessionExpired) {
+            return ApiResponse.line(
+                    409,
+                    "the session is unknown or has expired: this attempt had no effect, but an earlier one may have;"
+                            + " read the key, and open a new session (POST /v1/sessions)");
+        } else if (result instanceof Result.Superseded) {
+            return ApiResponse.line(
+                    409,
+                    "the session has already applied a higher sequence number: this attempt had no effect, but an"
+                            + " earlier one may have");
+        }
+        throw new AssertionError(result);
+    }
+}

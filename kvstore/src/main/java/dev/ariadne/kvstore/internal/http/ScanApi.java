@@ -1,0 +1,109 @@
+package dev.ariadne.kvstore.internal.http;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.command.KvOperation.Leased;
+import dev.ariadne.kvstore.command.KvOperation.Range;
+import dev.ariadne.kvstore.command.KvOperation.Read;
+import dev.ariadne.kvstore.command.KvOperation.Stale;
+import dev.ariadne.kvstore.command.KvOperation.Watch;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.raft.log.Bytes;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves range reads and watches. In the JSON responses, keys are percent-encoded as in a path, and values are
+ * Base64-encoded.
+ */
+final class ScanApi {
+    private static final int LIMIT = 100;
+    private static final long WAIT_SECONDS = 30;
+    private static final long WAIT_SECONDS_MAX = 60;
+
+    private final HttpApi.Backend backend;
+
+    ScanApi(HttpApi.Backend backend) {
+        this.backend = backend;
+    }
+
+    CompletableFuture<ApiResponse> range(String parameters) {
+        Query query = new Query(parameters, "prefix", "after", "limit", "consistency");
+        Read range = new Range(prefix(query), query.bytes("after"), limit(query));
+        return read(backend, query, range).thenApply(outcome -> answer(range, outcome));
+    }
+
+    private static ApiResponse answer(Read range, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Done done && done.result() instanceof Result.Page page)) {
+            return OutcomeResponses.of(range, outcome);
+        }
+        int last = page.pairs().size() - 1;
+        return ApiResponse.json(new JsonObject()
+                .with("revision", page.revision())
+                .with("pairs", page.pairs().stream().map(ScanApi::json).toList())
+                .with(
+                        "next",
+                        page.more() ? PercentCode.encode(page.pairs().get(last).key()) : null));
+    }
+
+    /** @param gone completes when the client disconnects */
+    CompletableFuture<ApiResponse> watch(String parameters, CompletableFuture<Void> gone) {
+        Query query = new Query(parameters, "prefix", "after", "limit", "wait");
+        long seconds = query.number("wait", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
+        long after = query.number("after", 0, 0, Long.MAX_VALUE);
+        Watch watch = new Watch(
+                prefix(query), after, limit(query), Duration.ofSeconds(seconds).toNanos());
+        return backend.readHere(watch, gone).thenApply(outcome -> answer(watch, outcome));
+    }
+
+    private static ApiResponse answer(Watch watch, Outcome outcome) {
+        if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Changes found) {
+            return ApiResponse.json(new JsonObject()
+                    .with("revision", found.revision())
+                    .with("changes", found.changes().stream().map(ScanApi::json).toList()));
+        } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
+            return ApiResponse.line(
+                    410,
+                    "changes up to revision " + forgotten.oldest()
+                            + " are no longer retained: read the current keys (GET"
+                            + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
+        }
+        return OutcomeResponses.of(watch, outcome);
+    }
+
+    /** Executes a read with the consistency level that the query specifies. */
+    static CompletableFuture<Outcome> read(HttpApi.Backend backend, Query query, Read read) {
+        return switch (query.word("consistency", "linearizable", "lease", "stale")) {
+            case "stale" -> backend.readHere(new Stale(read));
+            case "lease" -> backend.execute(new Leased(read));
+            default -> backend.execute(read);
+        };
+    }
+
+    private static Bytes prefix(Query query) {
+        return Objects.requireNonNullElse(query.bytes("prefix"), Bytes.EMPTY);
+    }
+
+    private static int limit(Query query) {
+        return (int) query.number("limit", LIMIT, 1, KvOperation.PAGE_MAX);
+    }
+
+    private static JsonObject json(Result.Pair pair) {
+        return json(pair.key(), pair.value(), pair.revision());
+    }
+
+    private static JsonObject json(Result.Change change) {
+        return json(change.key(), change.value(), change.revision());
+    }
+
+    private static JsonObject json(Bytes key, @Nullable Bytes value, long revision) {
+        String base64 = value == null ? null : Base64.getEncoder().encodeToString(value.toByteArray());
+        return new JsonObject()
+                .with("key", PercentCode.encode(key))
+                .with("value", base64)
+                .with("revision", revision);
+    }
+}

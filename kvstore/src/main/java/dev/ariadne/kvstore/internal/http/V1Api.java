@@ -1,0 +1,255 @@
+package dev.ariadne.kvstore.internal.http;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Administration;
+import dev.ariadne.kvstore.command.Command.InSession;
+import dev.ariadne.kvstore.command.Command.OpenSession;
+import dev.ariadne.kvstore.command.KvCodec;
+import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
+import dev.ariadne.kvstore.command.KvOperation.Delete;
+import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.kvstore.command.KvOperation.Update;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.command.Operation;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.raft.codec.CodecException;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Serves the routes under {@code /v1/}, which {@code docs/openapi.yaml} specifies. A key is an arbitrary
+ * percent-encoded byte string, so {@code PUT /a} and {@code PUT /v1/kv/%2Fa} write the same key. A response about a
+ * single key has the key's revision in the {@code Revision} header.
+ *
+ * <pre>
+ * GET    /v1/kv/KEY                   200 with the value, or 404
+ * PUT    /v1/kv/KEY                   204
+ * DELETE /v1/kv/KEY                   204, or 404 if the key was absent
+ * PUT    /v1/kv/KEY?expect=V          204 if the value was V; otherwise 412, and nothing changes
+ * PUT    /v1/kv/KEY?absent            204 if the key was absent; otherwise 412
+ * PUT, DELETE /v1/kv/KEY?revision=R   204 if the key had revision R (0 if absent); otherwise 412
+ * GET    /v1/kv?prefix=P              one page of the pairs with a prefix
+ * GET    /v1/watch?prefix=P&amp;after=R   the changes after a revision; waits for the first change
+ * POST   /v1/sessions                 opens a session, for updates with session=S&amp;sequence=N
+ * GET    /v1/members                  the members and the leader
+ * PUT    /v1/members/4                adds node 4 as a future voter, or updates its address (the body)
+ * PUT    /v1/members/4?learner        adds node 4 as a learner
+ * DELETE /v1/members/4                removes node 4
+ * POST   /v1/members/4/promote        promotes a learner to voter
+ * POST   /v1/members/4/lead           transfers leadership to node 4
+ * GET    /v1/snapshot                 a consistent backup of the whole store
+ * GET    /v1/status                   this node's Raft status
+ * POST   /v1/rpc                      one KvRequest and its KvReply, encoded by KvCodec; never forwarded
+ * POST   /v1/batch                    like /v1/rpc, for several updates and gets
+ * </pre>
+ */
+public final class V1Api {
+    static final String V1 = "/v1/";
+    public static final String RPC = "/v1/rpc";
+
+    public static final String BATCH = "/v1/batch";
+    static final String KV = "/v1/kv";
+    private static final String WATCH = "/v1/watch";
+    private static final String SESSIONS = "/v1/sessions";
+    private static final String MEMBERS = "/v1/members";
+    public static final String SNAPSHOT = "/v1/snapshot";
+    private static final String STATUS = "/v1/status";
+
+    private final HttpApi.Backend backend;
+    private final MembersApi members;
+    private final ScanApi scans;
+    private final BatchApi batches;
+
+    V1Api(HttpApi.Backend backend, MembersApi members) {
+        this.backend = backend;
+        this.members = members;
+        this.scans = new ScanApi(backend);
+        this.batches = new BatchApi(backend);
+    }
+
+    /** Returns the {@code kind} label for metrics, for a path outside {@code /v1/kv}. */
+    static String kind(String path) {
+        String first = path.substring(V1.length()).split("/", 2)[0];
+        return switch (first) {
+            case "watch", "sessions", "members", "snapshot", "status", "rpc", "batch" -> first;
+            default -> "other";
+        };
+    }
+
+    /**
+     * Handles a request without blocking.
+     *
+     * @param query the query string including its question mark, or an empty string
+     * @param right the client's right
+     * @param gone completes when the client disconnects
+     */
+    CompletableFuture<ApiResponse> answer(
+            String method, String path, String query, Bytes body, Right right, CompletableFuture<Void> gone) {
+        if (path.startsWith(KV + "/")) {
+            return answerKv(method, path.substring(KV.length() + 1), query, body);
+        } else if (path.startsWith(MEMBERS + "/")) {
+            return answerMember(method, path.substring(MEMBERS.length() + 1), query, body);
+        }
+        return switch (path) {
+            case KV -> method.equals("GET") ? scans.range(query) : notAllowed("GET");
+            case WATCH -> method.equals("GET") ? scans.watch(query, gone) : notAllowed("GET");
+            case SESSIONS -> method.equals("POST") ? openSession(query) : notAllowed("POST");
+            case MEMBERS -> method.equals("GET") ? listMembers(query) : notAllowed("GET");
+            case SNAPSHOT -> method.equals("GET") ? snapshot(query) : notAllowed("GET");
+            case STATUS -> method.equals("GET") ? status(query) : notAllowed("GET");
+            case BATCH -> method.equals("POST") ? batches.answer(query, body) : notAllowed("POST");
+            case RPC -> method.equals("POST") ? rpc(query, body, right, gone) : notAllowed("POST");
+            default ->
+                ApiResponse.line(
+                                404,
+                                "unknown path " + path
+                                        + "; the routes are kv, kv/KEY, watch, sessions, members, members/ID, snapshot, status,"
+                                        + " rpc and batch under /v1/")
+                        .atOnce();
+        };
+    }
+
+    private static CompletableFuture<ApiResponse> notAllowed(String allowed) {
+        return ApiResponse.notAllowed(allowed).atOnce();
+    }
+
+    private CompletableFuture<ApiResponse> answerKv(String method, String path, String parameters, Bytes body) {
+        return switch (method) {
+            case "GET" -> {
+                Query query = new Query(parameters, "consistency", "key");
+                yield get(new Get(key(path, query)), query);
+            }
+            case "PUT" -> {
+                Query query = new Query(parameters, "absent", "expect", "revision", "session", "sequence", "key");
+                yield update(put(key(path, query), query, body), query);
+            }
+            case "DELETE" -> {
+                Query query = new Query(parameters, "revision", "session", "sequence", "key");
+                yield update(ifRevision(query, new Delete(key(path, query))), query);
+            }
+            default -> notAllowed("PUT, GET, DELETE");
+        };
+    }
+
+    /**
+     * Returns the key from the path or from the {@code key} parameter. The parameter exists because clients and proxies
+     * normalize the path segments "." and "..".
+     */
+    private static Bytes key(String path, Query query) {
+        Bytes named = query.bytes("key");
+        checkArgument(named == null || path.isEmpty(), "the key must be in the path or in a parameter, not in both");
+        return named == null ? PercentCode.decode(path) : named;
+    }
+
+    private CompletableFuture<ApiResponse> get(Get get, Query query) {
+        return ScanApi.read(backend, query, get).thenApply(outcome -> OutcomeResponses.of(get, outcome));
+    }
+
+    private static Update put(Bytes key, Query query, Bytes body) {
+        Bytes expected = query.bytes("expect");
+        boolean expects = expected != null || query.has("absent");
+        checkArgument(
+                (expected != null ? 1 : 0) + (query.has("absent") ? 1 : 0) + (query.has("revision") ? 1 : 0) <= 1,
+                "use at most one condition: absent, expect or revision");
+        return expects ? new CompareAndSet(key, expected, body) : ifRevision(query, new Put(key, body));
+    }
+
+    private static Update ifRevision(Query query, Update update) {
+        return query.has("revision") ? new IfRevision(query.number("revision", 0, 0, Long.MAX_VALUE), update) : update;
+    }
+
+    private CompletableFuture<ApiResponse> update(Update update, Query query) {
+        checkArgument(query.has("session") == query.has("sequence"), "session and sequence must be used together");
+        return query.has("session")
+                ? execute(new InSession(
+                        query.number("session", 0, 1, Long.MAX_VALUE),
+                        query.number("sequence", 0, 1, Long.MAX_VALUE),
+                        update))
+                : execute(update);
+    }
+
+    private CompletableFuture<ApiResponse> openSession(String query) {
+        Query.none(query);
+        return backend.execute(new OpenSession())
+                .thenApply(outcome ->
+                        outcome instanceof Outcome.Done done && done.result() instanceof Result.SessionOpened opened
+                                ? ApiResponse.json(new JsonObject().with("session", opened.session()))
+                                : OutcomeResponses.of(new OpenSession(), outcome));
+    }
+
+    private CompletableFuture<ApiResponse> answerMember(String method, String path, String query, Bytes body) {
+        String[] parts = path.split("/", -1);
+        NodeId id = MembersApi.id(parts[0]);
+        boolean isAddition = parts.length == 1 && method.equals("PUT");
+        boolean isLearner = isAddition && new Query(query, "learner").has("learner");
+        if (!isAddition) {
+            Query.none(query);
+        }
+        if (parts.length == 1) {
+            return switch (method) {
+                case "PUT" -> members.add(id, body, !isLearner);
+                case "DELETE" -> members.remove(id);
+                default -> notAllowed("PUT, DELETE");
+            };
+        } else if (parts.length == 2 && (parts[1].equals("promote") || parts[1].equals("lead"))) {
+            if (!method.equals("POST")) {
+                return notAllowed("POST");
+            }
+            return parts[1].equals("lead") ? members.lead(id) : members.promote(id);
+        }
+        return ApiResponse.line(
+                        404,
+                        "unknown path; the routes are /v1/members/ID, /v1/members/ID/promote and /v1/members/ID/lead")
+                .atOnce();
+    }
+
+    private CompletableFuture<ApiResponse> listMembers(String query) {
+        Query.none(query);
+        return members.list();
+    }
+
+    private CompletableFuture<ApiResponse> snapshot(String query) {
+        Query.none(query);
+        return backend.snapshot()
+                .thenApply(found -> found.map(download -> ApiResponse.parts(download.parts())
+                                .with("Revision", Long.toString(download.revision())))
+                        .orElseGet(() -> ApiResponse.line(
+                                        503,
+                                        "this node cannot confirm the commit index, or is serving too many snapshots")
+                                .with("Retry-After", "1")));
+    }
+
+    private CompletableFuture<ApiResponse> status(String query) {
+        Query.none(query);
+        return backend.status()
+                .thenApply(status -> status.map(ApiResponse::json)
+                        .orElseGet(() -> ApiResponse.line(503, "this node is not responding")
+                                .with("Retry-After", "1")));
+    }
+
+    private CompletableFuture<ApiResponse> rpc(String query, Bytes body, Right right, CompletableFuture<Void> gone) {
+        Query.none(query);
+        try {
+            KvRequest request = KvCodec.decodeRequest(body);
+            ApiResponse denial =
+                    request.body() instanceof Administration ? AccessControl.denial(Right.ADMINISTER, right) : null;
+            if (denial != null) {
+                return denial.atOnce();
+            }
+            return backend.call(request, gone).thenApply(reply -> ApiResponse.bytes(KvCodec.encode(reply)));
+        } catch (CodecException e) {
+            return ApiResponse.line(400, "the body is not a valid request: " + e.getMessage())
+                    .atOnce();
+        }
+    }
+
+    private CompletableFuture<ApiResponse> execute(Operation operation) {
+        return backend.execute(operation).thenApply(outcome -> OutcomeResponses.of(operation, outcome));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.ariadne.kvstore.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rights that credentials grant, and the errors for insufficient credentials. */
+class AccessControlTest {
+    private static final String USER = "0123456789abcdef-user";
+    private static final String NEXT = "0123456789abcdef-next";
+    private static final String ADMIN = "0123456789abcdef-admin";
+
+    @TempDir
+    Path directory;
+
+    private Tokens users;
+    private Tokens administrators;
+
+    @BeforeEach
+    void write() throws IOException {
+        users = tokens("users", USER + "\n" + NEXT + "\n");
+        administrators = tokens("administrators", ADMIN + "\n");
+    }
+
+    @Test
+    void every_client_has_all_rights_if_no_credentials_are_configured() {
+        AccessControl open = new AccessControl(Tokens.NONE, Tokens.NONE, false, true);
+        assertThat(open.right(null, List.of())).isEqualTo(Right.ADMINISTER);
+        assertThat(open.right("Bearer anything-at-all-is-good", List.of())).isEqualTo(Right.ADMINISTER);
+    }
+
+    @Test
+    void token_grants_its_right() {
+        AccessControl access = new AccessControl(users, administrators, false, true);
+        assertThat(access.right(null, List.of())).isEqualTo(Right.NOTHING);
+        assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.USE);
+        assertThat(access.right("bearer  " + NEXT + " ", List.of())).isEqualTo(Right.USE);
+        assertThat(access.right("Bearer " + ADMIN, List.of())).isEqualTo(Right.ADMINISTER);
+        for (String wrong : List.of("Bearer " + USER + "x", "Bearer ", "Basic " + USER, USER, "", "Bearer")) {
+            assertThat(access.right(wrong, List.of())).as(wrong).isEqualTo(Right.NOTHING);
+        }
+        for (int i = 0; i < 3_000; i++) {
+            assertThat(access.right("Bearer " + USER + i, List.of())).isEqualTo(Right.NOTHING);
+        }
+    }
+
+    @Test
+    void client_token_grants_all_rights_if_there_are_no_admin_tokens() {
+        AccessControl access = new AccessControl(users, Tokens.NONE, false, true);
+        assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.ADMINISTER);
+        assertThat(access.right("Bearer " + ADMIN, List.of())).isEqualTo(Right.NOTHING);
+    }
+
+    @Test
+    void clients_need_no_token_if_only_admin_tokens_are_configured() {
+        AccessControl access = new AccessControl(Tokens.NONE, administrators, false, true);
+        assertThat(access.right(null, List.of())).isEqualTo(Right.USE);
+        assertThat(access.right("Bearer " + USER, List.of())).isEqualTo(Right.USE);
+        assertThat(access.right("Bearer " + ADMIN, List.of())).isEqualTo(Right.ADMINISTER);
+    }
+
+    @Test
+    void certificate_grants_a_right_based_on_its_names() {
+        AccessControl access = new AccessControl(Tokens.NONE, Tokens.NONE, true, false);
+        assertThat(access.right(null, List.of())).isEqualTo(Right.NOTHING);
+        assertThat(access.right(null, List.of("alice"))).isEqualTo(Right.USE);
+        assertThat(access.right(null, List.of("node-", "administrator", "node-x")))
+                .isEqualTo(Right.USE);
+        assertThat(access.right(null, List.of("alice", "admin"))).isEqualTo(Right.ADMINISTER);
+        assertThat(access.right(null, List.of("localhost", "node-2"))).isEqualTo(Right.ADMINISTER);
+        AccessControl both = new AccessControl(users, administrators, true, false);
+        assertThat(both.right("Bearer " + ADMIN, List.of("alice"))).isEqualTo(Right.ADMINISTER);
+        assertThat(both.right("Bearer " + USER, List.of("admin"))).isEqualTo(Right.ADMINISTER);
+    }
+
+    @Test
+    void each_route_requires_its_right() {
+        needs(Right.NOTHING, "GET /health", "GET /ready", "HEAD /health", "GET /ready?verbose", "GET /metrics");
+        needs(
+                Right.USE,
+                "GET /key",
+                "PUT /key",
+                "PUT /health",
+                "GET /healthy",
+                "GET /v1/kv/key",
+                "PUT /v1/kv/key",
+                "DELETE /v1/kv/key",
+                "GET /v1/members",
+                "GET /v1/status",
+                "GET /v1/watch",
+                "POST /v1/sessions",
+                "POST /v1/rpc",
+                "POST /v1/batch",
+                "GET /v1/nothing");
+        needs(
+                Right.ADMINISTER,
+                "POST /4",
+                "DELETE /4",
+                "POST /key",
+                "PATCH /key",
+                "PUT /v1/members/4",
+                "PUT /v1/members/4?learner",
+                "DELETE /v1/members/4",
+                "POST /v1/members/4/lead",
+                "GET /v1/snapshot");
+        AccessControl elsewhere = new AccessControl(users, administrators, false, false);
+        assertThat(elsewhere.objection("GET", "/metrics", null, Right.NOTHING)).isNotNull();
+        assertThat(elsewhere.objection("GET", "/health", null, Right.NOTHING)).isNull();
+    }
+
+    private void needs(Right least, String... requests) {
+        AccessControl access = new AccessControl(users, administrators, false, true);
+        for (String request : requests) {
+            String[] parts = request.split(" ", -1);
+            for (Right right : Right.values()) {
+                ApiResponse objection = access.objection(parts[0], parts[1], null, right);
+                assertThat(objection == null).as("%s with %s", request, right).isEqualTo(right.compareTo(least) >= 0);
+            }
+        }
+    }
+
+    @Test
+    void error_names_the_required_credentials() {
+        AccessControl access = new AccessControl(users, administrators, false, true);
+        says(
+                access.objection("GET", "/key", null, Right.NOTHING),
+                "401 a token is required: Authorization: Bearer TOKEN");
+        ApiResponse wrong = access.objection("GET", "/key", "Bearer wrong", Right.NOTHING);
+        says(wrong, "401 invalid bearer token");
+        assertThat(wrong.headers())
+                .isEqualTo(Map.of("WWW-Authenticate", "Bearer realm=\"ariadne\", error=\"invalid_token\""));
+        says(
+                access.objection("POST", "/4", "Bearer " + USER, Right.USE),
+                "403 this request requires an administrator's token or certificate");
+    }
+
+    private static void says(ApiResponse answer, String expected) {
+        assertThat(answer.status() + " " + answer.body().toUtf8().strip()).isEqualTo(expected);
+    }
+
+    @Test
+    void token_file_without_valid_tokens_is_rejected() {
+        refuses("", " contains no token");
+        refuses("\n \n", " contains no token");
+        refuses("short\n", " contains an invalid token");
+        refuses(USER + "\nwith a blank inside it\n", " contains an invalid token");
+        refuses(USER + "\n\u00e4\u00f6\u00fc0123456789abcdef\n", " contains an invalid token");
+        assertThatThrownBy(() -> Tokens.read(directory.resolve("none")))
+                .isInstanceOf(IOException.class)
+                .hasMessage("cannot read " + directory.resolve("none") + ": there is no such file");
+    }
+
+    private void refuses(String contents, String message) {
+        assertThatThrownBy(() -> tokens("refused", contents))
+                .isInstanceOf(IOException.class)
+                .hasMessageStartingWith(directory.resolve("refused") + message)
+                .satisfies(e -> assertThat(e.getMessage()).hasLineCount(1).doesNotContain("0123456789abcdef"));
+    }
+
+    private Tokens tokens(String name, String contents) throws IOException {
+        return Tokens.read(Files.writeString(directory.resolve(name), contents));
+    }
+}

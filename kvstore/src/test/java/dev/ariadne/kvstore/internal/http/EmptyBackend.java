@@ -1,0 +1,53 @@
+package dev.ariadne.kvstore.internal.http;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation.Read;
+import dev.ariadne.kvstore.command.KvReply;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.host.Security;
+import dev.ariadne.kvstore.internal.metrics.NodeSample;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A stub backend for HTTP tests. It serves local reads through {@code execute} and reports no status. */
+interface EmptyBackend extends HttpApi.Backend {
+    /** The settings of a server without TLS and authentication. */
+    ServerSecurity OPEN = Security.NONE.forServerAt(new Address("127.0.0.1", 0));
+
+    @Override
+    default CompletableFuture<Outcome> readHere(Read read) {
+        return execute(read);
+    }
+
+    @Override
+    default CompletableFuture<KvReply> call(KvRequest request) {
+        return CompletableFuture.completedFuture(new KvReply.Unknown(request.id()));
+    }
+
+    @Override
+    default CompletableFuture<Optional<NodeSample>> sample() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    default CompletableFuture<Optional<String>> distrust(NodeId leader) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    default CompletableFuture<Optional<JsonObject>> status() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    default CompletableFuture<Optional<HttpApi.Download>> snapshot() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    default CompletableFuture<Optional<Membership>> membership() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+}

@@ -1,0 +1,158 @@
+package dev.ariadne.kvstore.internal.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.kvstore.command.KvOperation.Range;
+import dev.ariadne.kvstore.command.KvOperation.Read;
+import dev.ariadne.kvstore.command.Operation;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.kvstore.host.HttpLimits;
+import dev.ariadne.raft.log.Bytes;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Checks that requests from clients and proxies are interpreted as RFC 9112 requires. */
+class HttpProtocolTest implements EmptyBackend {
+    private static final String MET = "HTTP/1.1 ";
+
+    private @Nullable Operation asked;
+    private @Nullable CompletableFuture<Void> watching;
+
+    @Override
+    public CompletableFuture<Outcome> execute(Operation operation) {
+        asked = operation;
+        Result result = operation instanceof Put ? new Result.Written(1) : new Result.Value(Bytes.utf8("blue"), 7);
+        return CompletableFuture.completedFuture(new Outcome.Done(result));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> readHere(Read read, CompletableFuture<Void> gone) {
+        watching = gone;
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<Optional<HttpApi.Download>> snapshot() {
+        List<Bytes> parts = List.of(Bytes.utf8("seventeen letters"), Bytes.EMPTY, Bytes.utf8("!"));
+        return CompletableFuture.completedFuture(
+                Optional.of(new HttpApi.Download(7, new HttpParts(parts.iterator(), () -> {}))));
+    }
+
+    @Test
+    void streamed_response_is_chunked_only_for_http_1_1() {
+        assertThat(say("GET /v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .contains("\r\ntransfer-encoding: chunked\r\n")
+                .doesNotContain("content-length")
+                .endsWith("\r\n\r\n11\r\nseventeen letters\r\n1\r\n!\r\n0\r\n\r\n");
+        assertThat(say("GET /v1/snapshot HTTP/1.0\r\n\r\n"))
+                .doesNotContain("transfer-encoding", "content-length")
+                .endsWith("\r\nconnection: close\r\n\r\nseventeen letters!");
+        assertThat(say("HEAD /v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .doesNotContain("content-length")
+                .endsWith("\r\nRevision: 7\r\n\r\n");
+    }
+
+    @Test
+    void plus_in_a_query_is_a_space() {
+        say("GET /v1/kv?prefix=a+b%2Bc HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(asked).isEqualTo(new Range(Bytes.utf8("a b+c"), null, 100));
+        say("GET /v1/kv/a+b HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(asked).as("a plus in a path is literal").isEqualTo(new Get(Bytes.utf8("a+b")));
+    }
+
+    @Test
+    void head_is_get_without_the_body() {
+        assertThat(say("HEAD /v1/kv/colour HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .startsWith(MET + "200 ")
+                .containsIgnoringCase("\r\ncontent-length: 4\r\n")
+                .contains("Revision: 7")
+                .endsWith("\r\n\r\n");
+        assertThat(asked).isEqualTo(new Get(Bytes.utf8("colour")));
+    }
+
+    @Test
+    void dot_segment_key_can_be_passed_as_a_parameter() {
+        say("GET /v1/kv/?key=.. HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(asked).isEqualTo(new Get(Bytes.utf8("..")));
+        say("PUT /v1/kv/?key=%2E HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\nx");
+        assertThat(asked).isEqualTo(new Put(Bytes.utf8("."), Bytes.utf8("x")));
+        say("GET /v1/kv/%2E HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(asked).isEqualTo(new Get(Bytes.utf8(".")));
+    }
+
+    @Test
+    void request_needs_exactly_one_host_header() {
+        assertThat(say("GET /a HTTP/1.1\r\n\r\n")).startsWith(MET + "400 ");
+        assertThat(say("GET /a HTTP/1.1\r\nHost: a\r\nHost: b\r\n\r\n")).startsWith(MET + "400 ");
+        assertThat(say("GET /a HTTP/1.0\r\n\r\n")).startsWith(MET + "200 ");
+    }
+
+    @Test
+    void absolute_form_target_is_accepted() {
+        assertThat(say("GET http://a:9121/v1/kv/colour?consistency=stale HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .startsWith(MET + "200 ");
+        say("GET HTTP://a/colour HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(asked).isEqualTo(new Get(Bytes.utf8("/colour")));
+        AccessControl access = new AccessControl(Tokens.NONE, Tokens.NONE, true, true);
+        assertThat(say(access, "GET http://a/v1/snapshot HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .as("authorization uses the path of the target")
+                .startsWith(MET + "401 ");
+    }
+
+    @Test
+    void ambiguous_body_length_is_rejected() {
+        String chunks = "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n";
+        assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\n" + chunks)).startsWith(MET + "204 ");
+        assertThat(say("PUT /a HTTP/1.0\r\n" + chunks)).startsWith(MET + "400 ");
+        assertThat(say("PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\n" + chunks))
+                .startsWith(MET + "400 ");
+    }
+
+    @Test
+    void watch_ends_when_its_client_disconnects() {
+        EmbeddedChannel channel = channel(OPEN.access());
+        channel.writeInbound(bytes("GET /v1/watch?wait=60 HTTP/1.1\r\nHost: a\r\n\r\n"));
+        assertThat(watching).isNotNull().isNotDone();
+        var unused = channel.close();
+        assertThat(watching).isDone();
+        channel.finishAndReleaseAll();
+    }
+
+    private String say(String request) {
+        return say(OPEN.access(), request);
+    }
+
+    /** Sends a request and returns everything that the server writes. */
+    private String say(AccessControl access, String request) {
+        EmbeddedChannel channel = channel(access);
+        StringBuilder answer = new StringBuilder();
+        channel.writeInbound(bytes(request));
+        channel.runPendingTasks();
+        for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
+            answer.append(out.toString(ISO_8859_1));
+            out.release();
+        }
+        channel.finishAndReleaseAll();
+        return answer.toString();
+    }
+
+    private EmbeddedChannel channel(AccessControl access) {
+        HttpConnection.Shared shared =
+                new HttpConnection.Shared(new HttpApi(this), access, HttpLimits.DEFAULT.forConnections());
+        return ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+    }
+
+    private static ByteBuf bytes(String text) {
+        return Unpooled.wrappedBuffer(text.getBytes(ISO_8859_1));
+    }
+}
