@@ -209,7 +209,7 @@ final class OperationRecords {
             while (!names.contains(name) && UNIT.matcher(name).find()) {
                 name = UNIT.matcher(name).replaceFirst("");
             }
-            Long time = names.contains(name) ? Times.of(member.getValue()) : null;
+            Long time = names.contains(name) ? Timestamps.of(member.getValue()) : null;
             if (time != null) {
                 return time;
             }

@@ -32,7 +32,7 @@ final class SortedEvents implements EventSource {
         do {
             if (event.time == null && Clients.client(event.process) == null) {
                 event.time = events.isEmpty() ? null : events.get(events.size() - 1).time;
-            } else if (Times.of(event.time) == null) {
+            } else if (Timestamps.of(event.time) == null) {
                 throw source.error(event.position, "cannot sort by time: this event has no " + source.field("time"));
             }
             events.add(event);
@@ -48,7 +48,7 @@ final class SortedEvents implements EventSource {
     }
 
     private static long time(RawEvent event) {
-        Long time = Times.of(event.time);
+        Long time = Timestamps.of(event.time);
         return time == null ? Long.MIN_VALUE : time;
     }
 

@@ -13,7 +13,7 @@ final class TimestampCheck {
 
     /** Returns the event's time, or {@link Moment#NO_TIME}. */
     long read(RawEvent event) {
-        Long time = event.time == null ? null : Times.of(event.time);
+        Long time = event.time == null ? null : Timestamps.of(event.time);
         if (time == null) {
             return Moment.NO_TIME;
         }

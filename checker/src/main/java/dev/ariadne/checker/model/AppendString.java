@@ -31,10 +31,10 @@ final class AppendString implements TextModel {
     @Override
     public Edit edit(Operation operation) {
         return switch (operation.function()) {
-            case "put" -> Edit.put(Malformed.string(operation, operation.argument()));
-            case "append" -> Edit.append(Malformed.string(operation, operation.argument()));
+            case "put" -> Edit.put(ModelErrors.string(operation, operation.argument()));
+            case "append" -> Edit.append(ModelErrors.string(operation, operation.argument()));
             case "get" -> read(operation);
-            default -> throw Malformed.unknown(operation, "put, append, get");
+            default -> throw ModelErrors.unknown(operation, "put, append, get");
         };
     }
 
@@ -45,7 +45,7 @@ final class AppendString implements TextModel {
 
     private Edit read(Operation operation) {
         if (operation.output() != null) {
-            return Edit.read(Malformed.string(operation, operation.output()));
+            return Edit.read(ModelErrors.string(operation, operation.output()));
         }
         return operation.ok() && options.nilRead() == NilRead.ABSENT ? Edit.read("") : Edit.NONE;
     }

@@ -30,7 +30,7 @@ final class Counter implements SumModel {
         return switch (operation.function()) {
             case "add" -> new Term(integer(operation, operation.argument()), null);
             case "read" -> new Term(null, operation.output() == null ? null : integer(operation, operation.output()));
-            default -> throw Malformed.unknown(operation, "add, read");
+            default -> throw ModelErrors.unknown(operation, "add, read");
         };
     }
 
@@ -50,6 +50,6 @@ final class Counter implements SumModel {
         if (value instanceof BigInteger number) {
             return number;
         }
-        throw Malformed.value(operation, "an integer", value);
+        throw ModelErrors.value(operation, "an integer", value);
     }
 }

@@ -47,7 +47,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return read(operation);
         }
         boolean adds = operation.function().equals("add") && saw(operation, true);
-        return adds ? Growth.add(Malformed.notNil(operation, operation.argument())) : null;
+        return adds ? Growth.add(ModelErrors.notNil(operation, operation.argument())) : null;
     }
 
     @Override
@@ -57,7 +57,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return null;
         }
         Boolean changes = saw(operation, true) == saw(operation, false) ? null : (Boolean) saw(operation, true);
-        return new Change(Malformed.notNil(operation, operation.argument()), adds, changes);
+        return new Change(ModelErrors.notNil(operation, operation.argument()), adds, changes);
     }
 
     private Growth read(Operation operation) {
@@ -65,7 +65,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return Growth.read(read);
         }
         if (operation.output() != null) {
-            throw Malformed.value(operation, "a set or a list as its output", operation.output());
+            throw ModelErrors.value(operation, "a set or a list as its output", operation.output());
         }
         return operation.ok() && options.nilRead() == NilRead.ABSENT ? Growth.read(List.of()) : Growth.NONE;
     }
@@ -84,15 +84,15 @@ final class ElementSet implements SetModel<PersistentMap> {
     public @Nullable PersistentMap step(PersistentMap elements, Operation operation) {
         return switch (operation.function()) {
             case "add" -> {
-                Object element = Malformed.notNil(operation, operation.argument());
+                Object element = ModelErrors.notNil(operation, operation.argument());
                 yield saw(operation, elements.get(element) == null) ? elements.with(element, true) : null;
             }
             case "remove" -> {
-                Object element = Malformed.notNil(operation, operation.argument());
+                Object element = ModelErrors.notNil(operation, operation.argument());
                 yield saw(operation, elements.get(element) != null) ? elements.without(element) : null;
             }
             case "read" -> isRead(elements, operation) ? elements : null;
-            default -> throw Malformed.unknown(operation, "add, remove, read");
+            default -> throw ModelErrors.unknown(operation, "add, remove, read");
         };
     }
 
@@ -113,7 +113,7 @@ final class ElementSet implements SetModel<PersistentMap> {
             return !operation.ok() || options.nilRead() == NilRead.UNKNOWN || elements.size() == 0;
         }
         if (!(output instanceof Collection<?> read)) {
-            throw Malformed.value(operation, "a set or a list as its output", output);
+            throw ModelErrors.value(operation, "a set or a list as its output", output);
         }
         if (read.size() < elements.size()) {
             return false;
@@ -131,7 +131,7 @@ final class ElementSet implements SetModel<PersistentMap> {
     @Override
     public String explain(PersistentMap elements, Operation operation) {
         if (!operation.function().equals("read")) {
-            Object element = Malformed.notNil(operation, operation.argument());
+            Object element = ModelErrors.notNil(operation, operation.argument());
             String there = elements.get(element) == null ? " is not in the set" : " is in the set";
             return "it returns " + operation.output() + ", but " + Values.print(element) + there;
         }
@@ -154,7 +154,7 @@ final class ElementSet implements SetModel<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {
             if (!operation.function().equals("read")) {
-                return List.of(Malformed.notNil(operation, operation.argument()));
+                return List.of(ModelErrors.notNil(operation, operation.argument()));
             }
             return operation.output() instanceof Collection<?> read ? read : List.of();
         }

@@ -30,7 +30,7 @@ record KeyRange(Object from, Object to) {
                 return new KeyRange(from, to);
             }
         }
-        throw Malformed.value(operation, "two strings or two integers as its key", operation.key());
+        throw ModelErrors.value(operation, "two strings or two integers as its key", operation.key());
     }
 
     /** Returns whether a range can contain this key. */
@@ -52,11 +52,11 @@ record KeyRange(Object from, Object to) {
             map.forEach((key, value) -> add(operation, found, key, value));
         } else if (operation.output() instanceof List<?> pairs) {
             for (Object each : pairs) {
-                List<?> pair = Malformed.pair(operation, each);
+                List<?> pair = ModelErrors.pair(operation, each);
                 add(operation, found, pair.get(0), pair.get(1));
             }
         } else {
-            throw Malformed.value(operation, "a map or a list of pairs as its output", operation.output());
+            throw ModelErrors.value(operation, "a map or a list of pairs as its output", operation.output());
         }
         return found;
     }
@@ -64,7 +64,7 @@ record KeyRange(Object from, Object to) {
     private static void add(
             Operation operation, Map<Object, Object> found, @Nullable Object key, @Nullable Object value) {
         if (!isOrdered(key) || value == null || found.put(key, value) != null) {
-            throw Malformed.value(
+            throw ModelErrors.value(
                     operation, "distinct string or integer keys with values as its output", operation.output());
         }
     }

@@ -62,11 +62,11 @@ final class KeyValue implements CellModel {
     @Override
     public Access access(Operation operation) {
         return switch (operation.function()) {
-            case "put", "write" -> Access.write(new Cell(Malformed.notNil(operation, operation.argument())));
+            case "put", "write" -> Access.write(new Cell(ModelErrors.notNil(operation, operation.argument())));
             case "get", "read" -> get(operation);
             case "delete" -> delete(operation);
             case "cas" -> compareAndSet(operation);
-            default -> throw Malformed.unknown(operation, "put, get, delete, cas, range");
+            default -> throw ModelErrors.unknown(operation, "put, get, delete, cas, range");
         };
     }
 
@@ -84,9 +84,9 @@ final class KeyValue implements CellModel {
 
     private static Access compareAndSet(Operation operation) {
         boolean late = operation.input() == null && operation.ok();
-        List<?> pair = Malformed.pair(operation, late ? operation.output() : operation.input());
+        List<?> pair = ModelErrors.pair(operation, late ? operation.output() : operation.input());
         Cell from = new Cell(pair.get(0));
-        Access swap = Access.swap(from, new Cell(Malformed.notNil(operation, pair.get(1))));
+        Access swap = Access.swap(from, new Cell(ModelErrors.notNil(operation, pair.get(1))));
         Object output = operation.output();
         if (!operation.ok() || Objects.equals(output, pair)) {
             return swap;
@@ -97,6 +97,6 @@ final class KeyValue implements CellModel {
         if (output instanceof List<?> miss && miss.size() == 2 && Boolean.FALSE.equals(miss.get(0))) {
             return new Access(new Cell(miss.get(1)), from, null);
         }
-        throw Malformed.value(operation, "true, false, [false actual] or its input as its output", output);
+        throw ModelErrors.value(operation, "true, false, [false actual] or its input as its output", output);
     }
 }

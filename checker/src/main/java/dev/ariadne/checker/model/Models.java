@@ -79,14 +79,14 @@ public final class Models {
                 CellModel empty = (CellModel) named(name, null, options);
                 yield new AnyFirst<>(
                         empty,
-                        operations ->
-                                FirstStates.cells(empty, value -> (CellModel) named(name, value, options), operations));
+                        operations -> InitialStates.cells(
+                                empty, value -> (CellModel) named(name, value, options), operations));
             }
-            case "counter" -> new AnyFirst<>(new Counter(BigInteger.ZERO), FirstStates::counters);
+            case "counter" -> new AnyFirst<>(new Counter(BigInteger.ZERO), InitialStates::counters);
             case "mutex" -> new AnyFirst<>(new Mutex(false), operations -> List.of(new Mutex(false), new Mutex(true)));
             case "set" -> {
                 ElementSet empty = new ElementSet(List.of(), options);
-                yield new AnyFirst<>(empty, operations -> List.of(FirstStates.set(empty, options, operations)));
+                yield new AnyFirst<>(empty, operations -> List.of(InitialStates.set(empty, options, operations)));
             }
             case "multi-register", "fifo-queue", "unordered-queue", "append-kv" ->
                 throw new IllegalArgumentException("the initial state of a " + name

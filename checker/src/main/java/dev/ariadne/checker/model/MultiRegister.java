@@ -44,14 +44,14 @@ final class MultiRegister implements Model<PersistentMap> {
     @Override
     public @Nullable PersistentMap step(PersistentMap state, Operation operation) {
         if (!operation.function().equals("txn")) {
-            throw Malformed.unknown(operation, "txn");
+            throw ModelErrors.unknown(operation, "txn");
         }
         PersistentMap next = state;
         boolean possible = true;
         for (Object step : steps(operation)) {
             List<?> parts = parts(operation, step);
             if (isWrite(parts)) {
-                next = next.with(parts.get(1), Malformed.notNil(operation, parts.get(2)));
+                next = next.with(parts.get(1), ModelErrors.notNil(operation, parts.get(2)));
             } else {
                 possible &= !operation.ok() || isRead(next.get(parts.get(1)), parts.get(2));
             }
@@ -64,7 +64,7 @@ final class MultiRegister implements Model<PersistentMap> {
         if (value instanceof List<?> steps) {
             return steps;
         }
-        throw Malformed.value(operation, "a list of steps", value);
+        throw ModelErrors.value(operation, "a list of steps", value);
     }
 
     private static List<?> parts(Operation operation, @Nullable Object step) {
@@ -79,7 +79,7 @@ final class MultiRegister implements Model<PersistentMap> {
                     + operation.client()
                     + ": register models do not support appends in transactions; use --model list-append");
         }
-        throw Malformed.value(operation, "steps [:read k v] or [:write k v]", step);
+        throw ModelErrors.value(operation, "steps [:read k v] or [:write k v]", step);
     }
 
     private static boolean isWrite(List<?> parts) {
@@ -87,7 +87,7 @@ final class MultiRegister implements Model<PersistentMap> {
     }
 
     private static boolean isNamed(List<?> parts, String name, String abbreviation) {
-        String named = parts.isEmpty() ? null : Malformed.name(parts.get(0));
+        String named = parts.isEmpty() ? null : ModelErrors.name(parts.get(0));
         return name.equals(named) || abbreviation.equals(named);
     }
 

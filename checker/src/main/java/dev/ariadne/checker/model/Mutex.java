@@ -24,7 +24,7 @@ final class Mutex implements Model<Boolean> {
         boolean acquire = switch (operation.function()) {
             case "acquire" -> true;
             case "release" -> false;
-            default -> throw Malformed.unknown(operation, "acquire, release");
+            default -> throw ModelErrors.unknown(operation, "acquire, release");
         };
         return acquire == held ? null : (Boolean) acquire;
     }

@@ -24,9 +24,9 @@ public interface QueueModel<S> extends Model<S> {
     /** Returns the effect of {@code enqueue v} or {@code dequeue}, which must not depend on the state. */
     default Turn turn(Operation operation) {
         return switch (operation.function()) {
-            case "enqueue" -> Turn.put(Malformed.notNil(operation, operation.argument()));
+            case "enqueue" -> Turn.put(ModelErrors.notNil(operation, operation.argument()));
             case "dequeue" -> operation.output() == null ? Turn.UNKNOWN : Turn.take(operation.output());
-            default -> throw Malformed.unknown(operation, "enqueue, dequeue");
+            default -> throw ModelErrors.unknown(operation, "enqueue, dequeue");
         };
     }
 

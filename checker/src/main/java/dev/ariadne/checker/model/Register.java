@@ -52,7 +52,7 @@ final class Register implements CellModel {
     }
 
     private static Access compareAndSet(Operation operation) {
-        List<?> pair = Malformed.pair(operation, operation.argument());
+        List<?> pair = ModelErrors.pair(operation, operation.argument());
         Cell from = cell(pair.get(0));
         return Boolean.FALSE.equals(operation.output()) ? Access.miss(from) : Access.swap(from, cell(pair.get(1)));
     }
@@ -63,6 +63,6 @@ final class Register implements CellModel {
     }
 
     private Access refuse(Operation operation) {
-        throw Malformed.unknown(operation, compareAndSet ? "read, write, cas" : "read, write");
+        throw ModelErrors.unknown(operation, compareAndSet ? "read, write, cas" : "read, write");
     }
 }

@@ -36,7 +36,7 @@ final class TextViews implements Views<String> {
     private final boolean showsOthers;
 
     /** Caches the decomposition of each string. */
-    private final Map<String, Made> made = new LinkedHashMap<>();
+    private final Map<String, Decomposition> made = new LinkedHashMap<>();
 
     /** Maps a first piece to the most recently read string that begins with it. */
     private final Map<String, Row> rows = new LinkedHashMap<>();
@@ -87,7 +87,7 @@ final class TextViews implements Views<String> {
     public Model<String> model(Set<?> elements) {
         boolean isSeen = whole.initial().isEmpty() || elements.contains(whole.initial());
         String initial = isSeen ? whole.initial() : others(true);
-        return showsOthers ? new Seen(initial, whole) : new Grown(initial, whole);
+        return showsOthers ? new MarkedProjection(initial, whole) : new AppendOnlyProjection(initial, whole);
     }
 
     private String others(boolean are) {
@@ -98,7 +98,7 @@ final class TextViews implements Views<String> {
     public @Nullable Operation operation(Operation operation, Set<?> elements) {
         TextModel.Edit edit = whole.edit(operation);
         if (edit.sees() != null) {
-            Made text = made(edit.sees());
+            Decomposition text = made(edit.sees());
             List<String> seen = text.only(elements);
             return operation.ended(Outcome.OK, others(seen.size() < text.count) + String.join("", seen));
         }
@@ -108,7 +108,7 @@ final class TextViews implements Views<String> {
     }
 
     /** The model of a projected string with a marker for omitted pieces. */
-    private record Seen(String initial, TextModel whole) implements Model<String> {
+    private record MarkedProjection(String initial, TextModel whole) implements Model<String> {
         @Override
         public @Nullable String step(String state, Operation operation) {
             TextModel.Edit edit = whole.edit(operation);
@@ -125,19 +125,19 @@ final class TextViews implements Views<String> {
     }
 
     /** The model of a projected, append-only string without a marker. */
-    private record Grown(String initial, TextModel whole) implements TextModel {
+    private record AppendOnlyProjection(String initial, TextModel whole) implements TextModel {
         @Override
         public Edit edit(Operation operation) {
             return whole.edit(operation);
         }
     }
 
-    private Made made(String text) {
+    private Decomposition made(String text) {
         return made.computeIfAbsent(text, this::read);
     }
 
     /** Decomposes a string into pieces. Strings that are prefixes of each other share one row. */
-    private Made read(String text) {
+    private Decomposition read(String text) {
         String first = String.valueOf(pieceAt(text, 0));
         Row row = rows.get(first);
         if (row == null || !(row.text.startsWith(text) || text.startsWith(row.text))) {
@@ -147,12 +147,12 @@ final class TextViews implements Views<String> {
         int end = extend(row, text);
         int count = row.countTo(text.length());
         if (end == text.length() && count >= 0) {
-            return new Made(row, count);
+            return new Decomposition(row, count);
         }
         Row alone = new Row();
         String rest = text.substring(extend(alone, text));
         alone.add(rest.contains(OTHERS) ? OTHERS + rest : rest); // no real string has this form
-        return new Made(alone, alone.pieces.size());
+        return new Decomposition(alone, alone.pieces.size());
     }
 
     /**
@@ -210,7 +210,7 @@ final class TextViews implements Views<String> {
     }
 
     /** A decomposed string: the first {@code count} pieces of a row. */
-    private record Made(Row row, int count) {
+    private record Decomposition(Row row, int count) {
         List<String> pieces() {
             return row.pieces.subList(0, count);
         }

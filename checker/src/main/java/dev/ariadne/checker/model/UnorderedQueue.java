@@ -99,7 +99,7 @@ final class UnorderedQueue implements QueueModel<UnorderedQueue.Bag> {
             return bag.going > 0 ? null : bag.without(taken);
         }
         if (options.nilRead() == NilRead.UNKNOWN) {
-            throw Malformed.value(operation, "the removed element as its output", null);
+            throw ModelErrors.value(operation, "the removed element as its output", null);
         }
         return bag.going == bag.size ? Bag.EMPTY : null;
     }

@@ -55,13 +55,13 @@ final class RelaxedHistory<S> {
     private final BitSet changing = new BitSet();
 
     /** The checkpoint from which any query can start. All operations up to {@link #since} are needed. */
-    private final Beginning<S> first;
+    private final Checkpoint<S> first;
 
     /** The event up to which no operation is relaxed. */
     private final int since;
 
     /** Checkpoints by step, for queries that need no operation between {@link #since} and the checkpoint. */
-    private final NavigableMap<Integer, Beginning<S>> later = new TreeMap<>();
+    private final NavigableMap<Integer, Checkpoint<S>> later = new TreeMap<>();
 
     /**
      * Whether some query was long enough to justify checkpoints. {@link #isDivided} is true once they have been
@@ -75,7 +75,7 @@ final class RelaxedHistory<S> {
     private long steps;
 
     /** A checkpoint: the search state shared by all queries that start here. */
-    private static final class Beginning<S> {
+    private static final class Checkpoint<S> {
         /** The number of the prefix's steps before this checkpoint. */
         final int steps;
 
@@ -87,7 +87,7 @@ final class RelaxedHistory<S> {
         /** The operations that occupy a slot. */
         final BitSet begun;
 
-        Beginning(int steps, Frontier<S> frontier, int[] slots, BitSet begun) {
+        Checkpoint(int steps, Frontier<S> frontier, int[] slots, BitSet begun) {
             this.steps = steps;
             this.frontier = frontier;
             this.slots = slots;
@@ -137,9 +137,9 @@ final class RelaxedHistory<S> {
         return first.frontier.steps();
     }
 
-    private Beginning<S> first(long stepBudget) {
+    private Checkpoint<S> first(long stepBudget) {
         Frontier<S> frontier = new Frontier<>(model, stepBudget);
-        Beginning<S> none = new Beginning<>(0, frontier, new int[prefix.size()], new BitSet());
+        Checkpoint<S> none = new Checkpoint<>(0, frontier, new int[prefix.size()], new BitSet());
         int end = 0;
         while (since > 0 && end < prefix.steps() && prefix.eventAt(end) <= since) {
             end++;
@@ -148,7 +148,7 @@ final class RelaxedHistory<S> {
     }
 
     /** Advances from a checkpoint to step {@code end}, with the needed operations and the useful optional ones. */
-    private Beginning<S> play(Beginning<S> from, Frontier<S> frontier, BitSet needed, BitSet useful, int end) {
+    private Checkpoint<S> play(Checkpoint<S> from, Frontier<S> frontier, BitSet needed, BitSet useful, int end) {
         int[] slots = from.slots.clone();
         BitSet begun = (BitSet) from.begun.clone();
         int step = from.steps;
@@ -164,7 +164,7 @@ final class RelaxedHistory<S> {
                 slots[number] = frontier.invoke(prefix.operation(number), needed.get(number));
             }
         }
-        return new Beginning<>(step, frontier, slots, begun);
+        return new Checkpoint<>(step, frontier, slots, begun);
     }
 
     /** Returns whether the {@code needed} operations and some selection of the others have a valid order. */
@@ -176,8 +176,8 @@ final class RelaxedHistory<S> {
             isDivided = true;
             divide();
         }
-        Map.Entry<Integer, Beginning<S>> close = later.floorEntry(firstNeeded(needed));
-        Beginning<S> from = close == null ? first : close.getValue();
+        Map.Entry<Integer, Checkpoint<S>> close = later.floorEntry(firstNeeded(needed));
+        Checkpoint<S> from = close == null ? first : close.getValue();
         Frontier<S> frontier = from.frontier.fork(stepBudget);
         from.begun.stream()
                 .filter(number -> prefix.isCompleted(number) && !needed.get(number))
@@ -208,7 +208,7 @@ final class RelaxedHistory<S> {
     private void divide() {
         Frontier<S> frontier = first.frontier.fork(stepsToDivide);
         first.begun.stream().filter(prefix::isCompleted).forEach(number -> frontier.relax(first.slots[number]));
-        Beginning<S> at = first;
+        Checkpoint<S> at = first;
         int longest = NEAR;
         while (prefix.steps() - longest > first.steps) {
             longest *= APART;
@@ -217,7 +217,7 @@ final class RelaxedHistory<S> {
             at = play(at, frontier, new BitSet(), changing, prefix.steps() - rest);
             if (!frontier.gaveUp()) {
                 Frontier<S> here = frontier.fork(0);
-                later.put(at.steps, new Beginning<>(at.steps, here, at.slots, at.begun));
+                later.put(at.steps, new Checkpoint<>(at.steps, here, at.slots, at.begun));
             }
         }
         steps += frontier.steps();

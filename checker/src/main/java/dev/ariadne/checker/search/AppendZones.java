@@ -28,8 +28,8 @@ final class AppendZones implements FastPath {
         if (!columns.addAll(texts, operations)) {
             return null;
         }
-        Pieces pieces = new Pieces(columns.pieces);
-        Completions completions = columns.placed.completions();
+        PieceIndex pieces = new PieceIndex(columns.pieces);
+        CompletionClock completions = columns.placed.completions();
         if (completions == null || !pieces.readable()) {
             return null;
         }
@@ -93,14 +93,14 @@ final class AppendZones implements FastPath {
 
         private final Columns columns;
         private final PlacedOperations placed;
-        private final Pieces pieces;
-        private final Completions completions;
+        private final PieceIndex pieces;
+        private final CompletionClock completions;
         private final Chains chains;
 
         /** For each value that starts a chain, the longest string that was read from that chain. */
         private final @Nullable Text[] texts;
 
-        Sweep(Columns columns, Pieces pieces, Completions completions) {
+        Sweep(Columns columns, PieceIndex pieces, CompletionClock completions) {
             this.columns = columns;
             this.placed = columns.placed;
             this.pieces = pieces;
@@ -116,7 +116,7 @@ final class AppendZones implements FastPath {
                 int value = placed.value(number);
                 if (seen != null) {
                     value = lastOf(seen, k);
-                    if (value == Pieces.NONE) {
+                    if (value == PieceIndex.NONE) {
                         return placed.notLinearizable(number);
                     }
                     placed.saw(number, value);
@@ -149,17 +149,17 @@ final class AppendZones implements FastPath {
          */
         private int lastOf(String seen, int k) {
             int first = pieces.length(INITIAL) == 0 && seen.isEmpty() ? INITIAL : pieces.at(seen, 0);
-            if (first == Pieces.NONE) {
-                return Pieces.NONE;
+            if (first == PieceIndex.NONE) {
+                return PieceIndex.NONE;
             }
             if (!columns.put[first]) {
                 if (pieces.length(INITIAL) > 0) {
-                    return Pieces.NONE;
+                    return PieceIndex.NONE;
                 }
                 first = INITIAL;
             }
             if (!written(first, k)) {
-                return Pieces.NONE;
+                return PieceIndex.NONE;
             }
             Text known = texts[first];
             if (known == null) {
@@ -171,19 +171,19 @@ final class AppendZones implements FastPath {
 
         private int extend(Text known, String seen, int k) {
             if (!seen.startsWith(known.text)) {
-                return Pieces.NONE;
+                return PieceIndex.NONE;
             }
             int from = known.text.length();
             int last = known.last();
             while (from < seen.length()) {
                 int next = pieces.at(seen, from);
-                boolean fits = next != Pieces.NONE
+                boolean fits = next != PieceIndex.NONE
                         && !columns.put[next]
                         && written(next, k)
                         && chains.alone(next)
                         && chains.follow(last, next);
                 if (!fits) {
-                    return Pieces.NONE;
+                    return PieceIndex.NONE;
                 }
                 from += pieces.length(next);
                 known.add(next, from);
@@ -228,7 +228,7 @@ final class AppendZones implements FastPath {
          */
         int lastOf(String seen) {
             int found = Arrays.binarySearch(ends, 0, size, seen.length());
-            return found >= 0 && text.startsWith(seen) ? numbers[found] : Pieces.NONE;
+            return found >= 0 && text.startsWith(seen) ? numbers[found] : PieceIndex.NONE;
         }
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * B, to be checked when {@code last(B)} grows. Zones do not overlap while there is no cycle, so each completion is
  * scanned once. The total time is linear, except for the binary search in {@link Firsts}.
  *
- * <p>All times are those of {@link Completions}. Value 0 is the initial value, which precedes all others.
+ * <p>All times are those of {@link CompletionClock}. Value 0 is the initial value, which precedes all others.
  */
 final class Chains {
     private static final int NONE = -1;

@@ -55,7 +55,7 @@ final class Columns {
         operations = taking;
         size = count;
         events = new int[count + answered];
-        if (count == 0 || !Ranks.fit(from[0], last, events.length) || !rank(from, to, last)) {
+        if (count == 0 || !RankedSet.fit(from[0], last, events.length) || !rank(from, to, last)) {
             sort(from, to);
         }
         invoked = from;
@@ -67,7 +67,7 @@ final class Columns {
      * history has.
      */
     private boolean rank(int[] from, int[] to, int last) {
-        Ranks ranks = new Ranks(from[0], last);
+        RankedSet ranks = new RankedSet(from[0], last);
         for (int number = 0; number < size; number++) {
             ranks.mark(from[number]);
             if (to[number] != NEVER) {

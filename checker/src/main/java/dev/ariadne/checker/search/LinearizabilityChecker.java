@@ -53,7 +53,7 @@ public final class LinearizabilityChecker {
             objects.add(() -> new Verdict.OfObject(
                     partition.key(), engine.check(partition.model(), partition.operations(), limits)));
         }
-        return new Verdict(Jobs.inOrder(objects, jobs));
+        return new Verdict(ParallelTasks.inOrder(objects, jobs));
     }
 
     /**

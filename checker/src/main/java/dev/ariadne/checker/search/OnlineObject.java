@@ -4,7 +4,7 @@ import static com.google.common.base.Verify.verify;
 
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
-import dev.ariadne.checker.search.OnlineTail.Fate;
+import dev.ariadne.checker.search.OnlineTail.Status;
 import java.util.EnumSet;
 
 /**
@@ -107,12 +107,12 @@ final class OnlineObject {
 
     /** An indeterminate operation stays open, and may take effect at any time. */
     private boolean lost(int number) {
-        tail.fates[number] = Fate.LOST;
+        tail.fates[number] = Status.LOST;
         return true;
     }
 
     private boolean failed(int number) {
-        tail.fates[number] = Fate.FAILED;
+        tail.fates[number] = Status.FAILED;
         problem.discount(number);
         problem.completed[number] = RELEASED;
         problem.dropped[number] = true;
@@ -141,7 +141,7 @@ final class OnlineObject {
     private boolean settle() {
         int at = 0;
         int end = tail.size - tuning.tail();
-        for (; at < end && (tail.events[at] < 0 || tail.fates[tail.events[at]] != Fate.OPEN); at++) {
+        for (; at < end && (tail.events[at] < 0 || tail.fates[tail.events[at]] != Status.OPEN); at++) {
             int event = tail.events[at];
             if (event < 0) {
                 if (!passes(at)) {

@@ -2,7 +2,7 @@ package dev.ariadne.checker.search;
 
 import static com.google.common.base.Verify.verify;
 
-import dev.ariadne.checker.search.OnlineTail.Fate;
+import dev.ariadne.checker.search.OnlineTail.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,6 +214,6 @@ final class OnlineSearch {
     }
 
     private boolean isAnswered(int number) {
-        return tail.fates[number] == Fate.ANSWERED && problem.completed[number] != OnlineObject.RELEASED;
+        return tail.fates[number] == Status.ANSWERED && problem.completed[number] != OnlineObject.RELEASED;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * still open. An operation's number is reused once the settled frontier has finished with it.
  */
 final class OnlineTail {
-    enum Fate {
+    enum Status {
         OPEN,
         ANSWERED,
         FAILED,
@@ -18,7 +18,7 @@ final class OnlineTail {
     // ---- indexed by operation number
 
     Operation[] operations = new Operation[16];
-    Fate[] fates = new Fate[16];
+    Status[] fates = new Status[16];
 
     /** The count of allocated numbers, including free ones. */
     int numbers;
@@ -41,7 +41,7 @@ final class OnlineTail {
             fates = Arrays.copyOf(fates, 2 * number);
         }
         operations[number] = operation;
-        fates[number] = Fate.OPEN;
+        fates[number] = Status.OPEN;
         append(number);
         return number;
     }
@@ -49,7 +49,7 @@ final class OnlineTail {
     /** Records a successful completion. */
     void answer(int number, Operation operation) {
         operations[number] = operation;
-        fates[number] = Fate.ANSWERED;
+        fates[number] = Status.ANSWERED;
         append(~number);
     }
 

@@ -100,8 +100,8 @@ final class PlacedOperations {
 
     /** Returns the order of events, or null if a hand-made history has duplicate events. */
     @Nullable
-    Completions completions() {
-        return Completions.of(invoked, completed);
+    CompletionClock completions() {
+        return CompletionClock.of(invoked, completed);
     }
 
     /**

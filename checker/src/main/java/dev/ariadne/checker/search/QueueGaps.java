@@ -33,7 +33,7 @@ final class QueueGaps {
     private static final int NEVER = Integer.MAX_VALUE;
 
     private final QueueZones.Columns columns;
-    private final Completions completions;
+    private final CompletionClock completions;
     private final boolean ordered;
 
     /** For each operation, the number of completions before its own. */
@@ -54,7 +54,7 @@ final class QueueGaps {
     /** The most recently chosen gaps, each as the number of completions before it. */
     private final List<Integer> gaps = new ArrayList<>();
 
-    QueueGaps(QueueZones.Columns columns, Completions completions, boolean ordered) {
+    QueueGaps(QueueZones.Columns columns, CompletionClock completions, boolean ordered) {
         this.columns = columns;
         this.completions = completions;
         this.ordered = ordered;

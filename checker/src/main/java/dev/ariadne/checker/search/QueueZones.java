@@ -51,7 +51,7 @@ final class QueueZones implements FastPath {
         if (!columns.addAll(queue, operations)) {
             return null;
         }
-        Completions completions = Completions.of(columns.invoked, columns.completed);
+        CompletionClock completions = CompletionClock.of(columns.invoked, columns.completed);
         if (completions == null) {
             return null;
         }
@@ -157,7 +157,7 @@ final class QueueZones implements FastPath {
     /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private final Columns columns;
-        private final Completions completions;
+        private final CompletionClock completions;
         private final boolean ordered;
 
         /** For each element, whether its dequeue has completed. */
@@ -172,7 +172,7 @@ final class QueueZones implements FastPath {
         /** An index into {@code arrived}. Invariant: the dequeues of all earlier elements have been invoked. */
         private int waiting;
 
-        Sweep(Columns columns, Completions completions, boolean ordered) {
+        Sweep(Columns columns, CompletionClock completions, boolean ordered) {
             this.columns = columns;
             this.completions = completions;
             this.ordered = ordered;

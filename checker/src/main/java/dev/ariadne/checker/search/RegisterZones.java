@@ -29,7 +29,7 @@ final class RegisterZones implements FastPath {
         if (!columns.addAll(cells, operations)) {
             return null;
         }
-        Completions completions = columns.placed.completions();
+        CompletionClock completions = columns.placed.completions();
         return completions == null ? null : new Sweep(columns, completions).run(operations, limits);
     }
 
@@ -90,13 +90,13 @@ final class RegisterZones implements FastPath {
     /** Processes the completions in order, and stops at the first one that no order explains. */
     private static final class Sweep {
         private final Columns columns;
-        private final Completions completions;
+        private final CompletionClock completions;
         private final Chains chains;
 
         /** The values that a completion newly needs, each followed by the value that its writer requires. */
         private int[] needed = new int[4];
 
-        Sweep(Columns columns, Completions completions) {
+        Sweep(Columns columns, CompletionClock completions) {
             this.columns = columns;
             this.completions = completions;
             this.chains = new Chains(columns.values.size(), completions.size());

@@ -35,10 +35,10 @@ final class SetReads implements FastPath {
 
     /** The possible states of each element, and one bit for each open read that has been linearized. */
     @SuppressWarnings("ArrayRecordComponent") // equals compares the contents
-    private record Possibility(long[][] members, long happened) {
+    private record Candidate(long[][] members, long happened) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Possibility that
+            return other instanceof Candidate that
                     && happened == that.happened
                     && Arrays.deepEquals(members, that.members);
         }
@@ -68,7 +68,7 @@ final class SetReads implements FastPath {
         /** The result of the open read in each slot. */
         private final @Nullable BitSet[] reads = new BitSet[READS_MAX];
 
-        private Set<Possibility> now = new LinkedHashSet<>();
+        private Set<Candidate> now = new LinkedHashSet<>();
         private long steps;
 
         Sweep(SetModel<?> set, Columns columns, long budget) {
@@ -123,7 +123,7 @@ final class SetReads implements FastPath {
                 members[element] = new SetMember();
                 states[element] = new long[] {element < first ? 1 : 0};
             }
-            now.add(new Possibility(states, 0));
+            now.add(new Candidate(states, 0));
             return true;
         }
 
@@ -158,9 +158,9 @@ final class SetReads implements FastPath {
             if (change == null && sights[number] == null) {
                 return true;
             }
-            Set<Possibility> next = new LinkedHashSet<>();
-            Set<Possibility> tried = new LinkedHashSet<>();
-            for (Possibility possibility : now) {
+            Set<Candidate> next = new LinkedHashSet<>();
+            Set<Candidate> tried = new LinkedHashSet<>();
+            for (Candidate possibility : now) {
                 if (change == null) {
                     read(possibility, slots[number], next, tried);
                 } else {
@@ -181,13 +181,13 @@ final class SetReads implements FastPath {
 
         /** Linearizes the change in a slot, after any number of reads. */
         private void change(
-                Possibility from,
+                Candidate from,
                 int element,
                 Change change,
                 int slot,
                 boolean mayBeNext,
-                Set<Possibility> next,
-                Set<Possibility> tried) {
+                Set<Candidate> next,
+                Set<Candidate> tried) {
             if (steps++ > budget) {
                 return;
             }
@@ -196,11 +196,11 @@ final class SetReads implements FastPath {
                 if (states.length > 0) {
                     long[][] changed = from.members.clone();
                     changed[element] = states;
-                    next.add(new Possibility(changed, from.happened));
+                    next.add(new Candidate(changed, from.happened));
                 }
             }
             for (int read = 0; read < READS_MAX; read++) {
-                Possibility seen = see(from, read);
+                Candidate seen = see(from, read);
                 if (seen != null && tried.add(seen)) {
                     boolean sees = reads[read] != null && reads[read].get(element);
                     change(seen, element, change, slot, sees != change.adds(), next, tried);
@@ -209,17 +209,17 @@ final class SetReads implements FastPath {
         }
 
         /** Linearizes the read in a slot after any number of other reads, unless it is already linearized. */
-        private void read(Possibility from, int slot, Set<Possibility> next, Set<Possibility> tried) {
+        private void read(Candidate from, int slot, Set<Candidate> next, Set<Candidate> tried) {
             if (steps++ > budget) {
                 return;
             }
             long bit = 1L << slot;
             if ((from.happened & bit) != 0) {
-                next.add(new Possibility(from.members, from.happened & ~bit));
+                next.add(new Candidate(from.members, from.happened & ~bit));
                 return;
             }
             for (int read = 0; read < READS_MAX; read++) {
-                Possibility seen = see(from, read);
+                Candidate seen = see(from, read);
                 if (seen != null && tried.add(seen)) {
                     read(seen, slot, next, tried);
                 }
@@ -230,7 +230,7 @@ final class SetReads implements FastPath {
          * Linearizes the open read in a slot and all reads with the same result. Returns null if it is impossible or
          * already linearized.
          */
-        private @Nullable Possibility see(Possibility from, int read) {
+        private @Nullable Candidate see(Candidate from, int read) {
             BitSet sight = reads[read];
             if (sight == null || (from.happened & 1L << read) != 0) {
                 return null;
@@ -246,7 +246,7 @@ final class SetReads implements FastPath {
             for (int other = 0; other < READS_MAX; other++) {
                 happened |= sight.equals(reads[other]) ? 1L << other : 0;
             }
-            return new Possibility(states, happened);
+            return new Candidate(states, happened);
         }
     }
 }

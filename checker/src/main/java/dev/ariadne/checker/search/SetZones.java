@@ -39,7 +39,7 @@ final class SetZones implements FastPath {
         if (!columns.addAll(set, operations)) {
             return null;
         }
-        Completions completions = columns.placed.completions();
+        CompletionClock completions = columns.placed.completions();
         return completions == null ? null : new Sweep(columns, completions).run(operations, limits);
     }
 
@@ -106,7 +106,7 @@ final class SetZones implements FastPath {
 
         private final Columns columns;
         private final PlacedOperations placed;
-        private final Completions completions;
+        private final CompletionClock completions;
 
         /** For each element, the completion of its addition, or -1 for an initial element. */
         private final int[] added;
@@ -126,7 +126,7 @@ final class SetZones implements FastPath {
         /** For each k, the size of the largest read among the first k completions. */
         private final int[] seenBy;
 
-        Sweep(Columns columns, Completions completions) {
+        Sweep(Columns columns, CompletionClock completions) {
             this.columns = columns;
             this.placed = columns.placed;
             this.completions = completions;

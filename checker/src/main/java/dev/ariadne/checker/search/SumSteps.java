@@ -28,7 +28,7 @@ final class SumSteps {
     private static final int DEPTH = 4_096;
 
     /** The reads that returned the same sum. */
-    private static final class Sight {
+    private static final class ReadGroup {
         final List<Integer> reads = new ArrayList<>();
         int lastInvoked = -1;
 
@@ -52,7 +52,7 @@ final class SumSteps {
     // ---- the current query, set by find()
 
     private int horizon;
-    private final List<Sight> sights = new ArrayList<>();
+    private final List<ReadGroup> sights = new ArrayList<>();
     private final List<Long> sums = new ArrayList<>();
 
     /** Whether each addition has been used. */
@@ -134,10 +134,10 @@ final class SumSteps {
     }
 
     private void look() {
-        TreeMap<Long, Sight> bySum = new TreeMap<>();
+        TreeMap<Long, ReadGroup> bySum = new TreeMap<>();
         for (int number = 0; number < terms.reads.length; number++) {
             if (terms.reads[number] && terms.completed[number] <= horizon) {
-                Sight sight = bySum.computeIfAbsent(terms.sees[number], unused -> new Sight());
+                ReadGroup sight = bySum.computeIfAbsent(terms.sees[number], unused -> new ReadGroup());
                 sight.reads.add(number);
                 sight.lastInvoked = Math.max(sight.lastInvoked, terms.invoked[number]);
                 sight.due = Math.min(sight.due, terms.completed[number]);
@@ -166,7 +166,7 @@ final class SumSteps {
 
     /** Returns whether an addition was invoked after the next sum was due, but completed while that sum had to last. */
     private boolean endsTooEarly(SumStep step) {
-        Sight sight = sights.get(steps.size());
+        ReadGroup sight = sights.get(steps.size());
         int last = Math.max(step.begin(), sight.lastInvoked);
         for (int i = firstOpen(); i < adding.length && terms.invoked[adding[i]] < last; i++) {
             boolean late = !used[adding[i]] && terms.invoked[adding[i]] >= sight.due;
@@ -190,7 +190,7 @@ final class SumSteps {
         int at = steps.size();
         long difference = sums.get(at) - (at == 0 ? 0 : sums.get(at - 1));
         int begin = at == 0 ? -1 : steps.get(at - 1).end();
-        Sight sight = sights.get(at);
+        ReadGroup sight = sights.get(at);
         return new SumStep(terms, horizon, open, difference, begin, sight.lastInvoked, sight.due, firstOpen());
     }
 

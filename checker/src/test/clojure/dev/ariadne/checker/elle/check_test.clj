@@ -11,7 +11,7 @@
 
 (def write-skew (concurrent [[:append :x 1] [:r :y nil]] [[:append :y 1] [:r :x nil]]))
 
-(deftest a-write-skew-has-elles-names
+(deftest write-skew-is-reported-with-elles-anomaly-names
   (let [result (list-append/check {:consistency-models [:serializable]} write-skew)
         skew   (first (:G2-item (:anomalies result)))]
     (is (false? (:valid? result)))
@@ -22,15 +22,15 @@
     (is (= [:rw :rw] (map :type (:steps skew))))
     (is (= [:y :x] (map :key (:steps skew))))))
 
-(deftest what-a-model-allows-is-valid
+(deftest anomalies-that-the-model-allows-are-valid
   (is (= {:valid? true} (list-append/check {:consistency-models [:snapshot-isolation]} write-skew)))
   (is (false? (:valid? (list-append/check {:consistency-models [:snapshot-isolation], :anomalies [:G2-item]} write-skew)))))
 
-(deftest nothing-committed-is-unknown
+(deftest a-history-without-commits-is-unknown
   (is (= :unknown (:valid? (list-append/check [{:process 0, :type :invoke, :f :txn, :value [[:append 1 1]]}
                                                {:process 0, :type :fail, :f :txn, :value [[:append 1 1]]}])))))
 
-(deftest registers-need-no-assumptions
+(deftest register-anomalies-are-found-without-a-version-order
   (let [crossed (concurrent [[:w :x 1] [:w :y 1]] [[:r :x 1] [:w :y 2]] [[:r :y 1] [:w :x 2]])]
     (is (false? (:valid? (rw-register/check crossed))))
     (is (:valid? (rw-register/check {:consistency-models [:snapshot-isolation]} crossed)))))

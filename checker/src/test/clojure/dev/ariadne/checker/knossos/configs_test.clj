@@ -10,20 +10,20 @@
   (long-array longs))
 
 (defn- added?
-  "Whether a configuration enters a set that has another already, with one word for open operations and one for crashed ones."
+  "Whether a set that contains `other` accepts `one`. The set has one word for open operations and one for crashed ones."
   [other one]
   (let [^Configs seen (configs/configs 2 1)]
     (.add seen (apply config other))
     (.add seen (apply config one))))
 
-(deftest what-differs-in-head-or-open-operations-is-another
+(deftest configurations-with-different-heads-or-open-operations-are-distinct
   (are [other one] (added? other one)
     [0 0 0 0]   [1 0 0 0]
     [0 0 0 0]   [0 0 1 0]
     [0 0 2 0]   [0 0 1 0]
     [0 0 3 0]   [0 0 1 0]))
 
-(deftest what-has-used-no-fewer-crashed-operations-is-covered
+(deftest a-configuration-that-uses-a-superset-of-crashed-operations-is-redundant
   (are [other one] (not (added? other one))
     [0 0 1 0]   [0 0 1 0]
     [0 0 1 0]   [0 0 1 1]
@@ -33,10 +33,10 @@
     [0 0 1 1]   [0 0 1 2]
     [0 0 1 -1]  [0 0 1 Long/MAX_VALUE]))
 
-(deftest how-the-search-came-there-makes-no-difference
+(deftest the-trail-does-not-distinguish-configurations
   (is (not (added? [0 1 1 1] [0 2 1 1]))))
 
-(deftest a-set-keeps-what-was-added-in-order
+(deftest a-set-keeps-its-configurations-in-insertion-order
   (let [^Configs seen (configs/configs 2 1)
         random        (Random. 7193)
         few           #(long (bit-shift-left (.nextInt random 8) (* 30 (.nextInt random 2))))

@@ -15,14 +15,14 @@
   (:import (java.util Random)))
 
 (defn- order-of
-  "The places of the invocations in the order that a search gives."
+  "Returns the positions of the invocations, in the order that a search found."
   [search model history]
   (let [{:keys [ops problem fresh]} (#'analysis/prepare model history)]
     (map #(:called (ops (aget ^ints (.-origins ^dev.ariadne.checker.knossos.problem.Problem problem) %)))
          (:order (search problem fresh (budget/budget Long/MAX_VALUE) true)))))
 
 (defn- refused?
-  "Whether a final path is a walk of the model that ends in the refusal of op."
+  "Whether a final path is a sequence of model steps that ends with the rejection of op."
   [op path]
   (and (= op (:op (peek path)))
        (model/inconsistent? (:model (peek path)))
@@ -30,7 +30,7 @@
                (partition 2 1 path))))
 
 (defn- wrong
-  "What is wrong with the analysis of a history, or nil."
+  "Returns the error in the analysis of a history, or nil."
   [search analysis model history truth]
   (let [{:keys [valid? op previous-ok configs final-paths]} (analysis model history)]
     (cond
@@ -67,7 +67,7 @@
             {:agreed 0, :wrong [], :objects (sorted-map)}
             (range histories))))
 
-(deftest small-histories-are-judged-as-by-brute-force
+(deftest verdicts-on-small-histories-match-brute-force
   (let [{:keys [agreed wrong objects]} (disagreements 7193 1400)]
     (is (= [] wrong))
     (is (= 1400 agreed))

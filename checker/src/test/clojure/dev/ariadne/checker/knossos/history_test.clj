@@ -5,20 +5,20 @@
 (defn- op [process type f value]
   {:process process, :type type, :f f, :value value})
 
-(deftest an-invocation-learns-what-it-saw
+(deftest an-invocation-gets-the-value-of-its-completion
   (is (= [(op 0 :invoke :read 2) (op 0 :ok :read 2)]
          (history/complete [(op 0 :invoke :read nil) (op 0 :ok :read 2)]))))
 
-(deftest an-answer-of-nothing-leaves-what-was-asked
+(deftest a-completion-with-nil-gets-the-value-of-its-invocation
   (is (= [(op 0 :invoke :write 2) (op 0 :ok :write 2)]
          (history/complete [(op 0 :invoke :write 2) (op 0 :ok :write nil)]))))
 
-(deftest a-failed-operation-says-so-at-both-ends
+(deftest the-invocation-of-a-failed-operation-is-marked
   (is (= [(assoc (op 0 :invoke :write 1) :fails? true) (op 0 :fail :write 1)]
          (history/complete [(op 0 :invoke :write 1) (op 0 :fail :write nil)])
          (history/complete [(op 0 :invoke :write nil) (op 0 :fail :write 1)]))))
 
-(deftest a-crashed-operation-keeps-what-it-asked-for
+(deftest a-crashed-operation-keeps-its-invocation-value
   (let [crashed [(op 0 :invoke :read nil) (op 0 :info :read 7)]]
     (is (= crashed (history/complete crashed)))))
 
@@ -31,18 +31,18 @@
          (history/pairs [(op 0 :invoke :read nil) (op 1 :invoke :read nil) (op 1 :ok :read 2) (op 0 :info :read nil)
                          (op 0 :invoke :read nil)]))))
 
-(deftest the-word-of-a-nemesis-is-a-remark
+(deftest nemesis-events-are-ignored
   (is (= [[1 3]]
          (history/pairs [(op :nemesis :info :start nil) (op 0 :invoke :read nil) (op :nemesis :info :stop nil)
                          (op 0 :ok :read 1)]))))
 
-(deftest what-did-not-fail-may-have-happened
+(deftest operations-include-open-ones-and-exclude-failed-ones
   (is (= [{:called 0, :invoke (assoc (op 0 :invoke :read 2) :index 0), :returned 3, :ok (assoc (op 0 :ok :read 2) :index 3)}
           {:called 4, :invoke (assoc (op 1 :invoke :write 5) :index 4)}]
          (history/operations [(op 0 :invoke :read nil) (op 1 :invoke :write 4) (op 1 :fail :write 4) (op 0 :ok :read 2)
                               (op 1 :invoke :write 5)]))))
 
-(deftest a-history-that-cannot-be-is-refused
+(deftest a-malformed-history-is-rejected
   (are [message events] (thrown-with-msg? IllegalArgumentException message (history/pairs events))
     #"^event 1: process 0 invokes while its last operation is open$" [(op 0 :invoke :read nil) (op 0 :invoke :read nil)]
     #"^event 0: process 3 completes an operation that it never invoked$"          [(op 3 :ok :read 1)]

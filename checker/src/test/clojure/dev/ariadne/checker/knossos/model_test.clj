@@ -4,27 +4,27 @@
   (:import (java.util HashMap)))
 
 (defn- after
-  "The model after operations [f value], or why one of them cannot happen."
+  "Returns the model after the operations [f value], or the reason why it rejects one of them."
   [model & ops]
   (let [end (reduce #(model/step %1 {:f (first %2), :value (second %2)}) model ops)]
     (if (model/inconsistent? end) (:msg end) end)))
 
-(deftest everything-happens-to-noop
+(deftest noop-accepts-every-operation
   (is (= (model/noop) (after (model/noop) [:anything 1] [:else]))))
 
-(deftest a-register-holds-what-was-written-last
+(deftest a-register-holds-the-last-written-value
   (is (= (model/register 2) (after (model/register) [:write 1] [:write 2] [:read 2])))
   (is (= "a read of 1 where 2 was held" (after (model/register 2) [:read 1])))
   (is (= "a read of 1 where nil was held" (after (model/register) [:read 1]))))
 
-(deftest a-read-of-nil-is-an-answer-nobody-kept
+(deftest a-read-of-nil-matches-any-state
   (are [model] (= model (after model [:read nil]))
     (model/register 2)
     (model/cas-register 2)
     (after (model/set) [:add 1]))
   (is (= (model/multi-register {:x 1}) (after (model/multi-register {:x 1}) [:txn [[:read :x nil] [:read :y nil]]]))))
 
-(deftest a-cas-register-swaps-what-it-holds
+(deftest cas-succeeds-only-with-the-current-value
   (is (= (model/cas-register 2) (after (model/cas-register) [:cas [nil 1]] [:cas [1 2]] [:read 2])))
   (is (= "a swap of 1 for 3 where 2 was held" (after (model/cas-register 2) [:cas [1 3]])))
   (is (= (model/cas-register 2) (after (model/cas-register 1) [:write 2]))))
@@ -46,26 +46,26 @@
     (is (= one-two (after one-two [:read [2 1]])))
     (is (= "a read of #{1} where #{1 2} was held" (after one-two [:read #{1}])))))
 
-(deftest a-fifo-queue-gives-the-first-first
+(deftest a-fifo-queue-dequeues-in-insertion-order
   (let [a-b (after (model/fifo-queue) [:enqueue :a] [:enqueue :b])]
     (is (= (model/fifo-queue) (after a-b [:dequeue :a] [:dequeue :b])))
     (is (= "a dequeue of :b where :a was first" (after a-b [:dequeue :b])))
     (is (= "a dequeue of :a from an empty queue" (after (model/fifo-queue) [:dequeue :a])))
     (is (= (after (model/fifo-queue) [:enqueue :b]) (after a-b [:dequeue nil])))))
 
-(deftest an-unordered-queue-gives-any-it-has
+(deftest an-unordered-queue-dequeues-any-element
   (let [a-a-b (after (model/unordered-queue) [:enqueue :a] [:enqueue :a] [:enqueue :b])]
     (is (= (model/unordered-queue) (after a-a-b [:dequeue :b] [:dequeue :a] [:dequeue :a])))
     (is (= "a dequeue of :b where none was waiting" (after a-a-b [:dequeue :b] [:dequeue :b])))))
 
-(deftest equal-states-are-equal-however-they-came-about
+(deftest state-equality-does-not-depend-on-the-history
   (are [one other] (= one (.get (doto (HashMap.) (.put other one)) one))
     (after (model/set) [:add 1] [:add 2])                      (after (model/set) [:add 2] [:add 1])
     (after (model/fifo-queue) [:enqueue 1] [:dequeue 1] [:enqueue 2]) (after (model/fifo-queue) [:enqueue 2])
     (after (model/unordered-queue) [:enqueue 1] [:dequeue 1])  (model/unordered-queue)
     (after (model/multi-register {}) [:txn [[:write 1 2]]])    (model/multi-register {1 2})))
 
-(deftest an-operation-that-the-model-does-not-have-is-refused
+(deftest an-unsupported-operation-is-rejected
   (are [model op message] (thrown-with-msg? IllegalArgumentException message (model/step model op))
     (model/register)           {:f :cas, :value [1 2]}         #"^no function :cas in register, which has :read, :write$"
     (model/cas-register)       {:f :cas, :value 1}             #"^:cas requires a pair \[from to\], not 1$"

@@ -22,7 +22,7 @@
   (let [^Transitions table (unbounded (fn [_ kind] (["Aa" "BB" "Aa"] kind)) "BB")]
     (is (= [1 0 1] (map #(.next table 0 %) (range 3))))))
 
-(deftest many-transitions-are-kept-apart
+(deftest many-transitions-remain-distinct
   (let [^Transitions table (unbounded (fn [state kind] (+ (* 100 (long kind)) (rem (long state) 100))) 0)
         reached            #(vec (for [state (range 100), kind (range 100)]
                                    (.state table (.next table state kind))))]
@@ -32,7 +32,7 @@
            (reached)
            (reached)))))
 
-(deftest a-step-is-one-that-is-known-too-and-none-is-taken-beyond-the-budget
+(deftest cached-transitions-count-against-the-budget
   (let [asked              (atom 0)
         ^Transitions table (transitions/transitions (fn [_ _] (swap! asked inc) 7) 7 (budget/budget 2))]
     (is (= [0 0 false] [(.next table 0 0) (.next table 0 0) (.stopped table)]))

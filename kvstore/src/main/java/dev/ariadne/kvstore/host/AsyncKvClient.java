@@ -45,8 +45,8 @@ public final class AsyncKvClient implements Closeable {
     private final Supplier<List<NodeId>> nodes;
     private final AsyncCalls calls;
     private final long origin = System.nanoTime();
-    private final ConcurrentLinkedDeque<Caller> idle = new ConcurrentLinkedDeque<>();
-    private final Queue<Caller> all = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedDeque<PooledClient> idle = new ConcurrentLinkedDeque<>();
+    private final Queue<PooledClient> all = new ConcurrentLinkedQueue<>();
     private final ScheduledThreadPoolExecutor alarms = new ScheduledThreadPoolExecutor(1, AsyncKvClient::thread);
 
     private volatile boolean closed;
@@ -81,13 +81,14 @@ public final class AsyncKvClient implements Closeable {
      * @return a future that completes with the outcome, or exceptionally with a {@link DeniedException}
      */
     public CompletableFuture<Outcome> execute(Operation operation, Duration timeMax) {
-        Caller pooled = idle.pollFirst();
-        Caller caller = pooled == null ? newCaller() : pooled;
+        PooledClient pooled = idle.pollFirst();
+        PooledClient caller = pooled == null ? newCaller() : pooled;
         return caller.begin(operation, timeMax.toNanos());
     }
 
-    private Caller newCaller() {
-        Caller caller = new Caller(new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong())));
+    private PooledClient newCaller() {
+        PooledClient caller =
+                new PooledClient(new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong())));
         all.add(caller);
         return caller;
     }
@@ -110,7 +111,7 @@ public final class AsyncKvClient implements Closeable {
     }
 
     /** A pooled {@link KvClient} and its current or most recent operation. */
-    private final class Caller {
+    private final class PooledClient {
         private final KvClient core;
 
         /** The outcome of the current or most recent operation. */
@@ -131,7 +132,7 @@ public final class AsyncKvClient implements Closeable {
 
         private @Nullable Future<?> alarm;
 
-        Caller(KvClient core) {
+        PooledClient(KvClient core) {
             this.core = core;
         }
 

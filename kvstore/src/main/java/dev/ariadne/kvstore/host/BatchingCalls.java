@@ -38,7 +38,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
     private static final int BYTES_MAX = 64 << 10;
 
     /** Sends a batch at most once. */
-    interface Carrier {
+    interface BatchSender {
         /** Returns one reply per request, in request order. It throws the same exceptions as {@link Calls#call}. */
         List<KvReply> carry(NodeId to, List<KvRequest> requests, Bytes batch, long nanosMax);
     }
@@ -46,7 +46,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
     private record Call(KvRequest request, Bytes form, long nanosMax, CompletableFuture<KvReply> reply) {}
 
     private final AsyncCalls alone;
-    private final Carrier carrier;
+    private final BatchSender carrier;
     private final Executor senders;
     private final Map<NodeId, ServerQueue> lanes = new ConcurrentHashMap<>();
 
@@ -55,7 +55,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         this(http, http.carrier(), Executors.newCachedThreadPool(new DefaultThreadFactory("kv-batches", true)));
     }
 
-    BatchingCalls(AsyncCalls alone, Carrier carrier, Executor senders) {
+    BatchingCalls(AsyncCalls alone, BatchSender carrier, Executor senders) {
         this.senders = senders;
         this.alone = alone;
         this.carrier = carrier;

@@ -104,7 +104,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
      * Returns a carrier that sends batches with blocking calls. On two or fewer processors, the JDK would start a new
      * thread for each asynchronous response. The carrier's HTTP client runs no user code, so it needs no thread pool.
      */
-    BatchingCalls.Carrier carrier() {
+    BatchingCalls.BatchSender carrier() {
         HttpClient direct = access.client()
                 .connectTimeout(CONNECT_MAX)
                 .executor(Runnable::run)

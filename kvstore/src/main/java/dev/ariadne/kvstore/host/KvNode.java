@@ -2,7 +2,7 @@ package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.KvRequest;
-import dev.ariadne.kvstore.host.MembershipMonitor.Standing;
+import dev.ariadne.kvstore.host.MembershipMonitor.ClusterView;
 import dev.ariadne.kvstore.internal.http.ApiServer;
 import dev.ariadne.kvstore.internal.http.HttpApi;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
@@ -216,7 +216,7 @@ public final class KvNode implements Closeable {
      * Persists the commit mark and the peers' acknowledgements, and returns the node's view of the cluster. The
      * {@link MembershipMonitor} thread calls this periodically.
      */
-    private @Nullable Standing standing() {
+    private @Nullable ClusterView standing() {
         Long durable = queries.await(now -> server.node().durableCommit());
         if (durable != null) {
             mark(durable);
@@ -225,7 +225,7 @@ public final class KvNode implements Closeable {
         if (heard != null) {
             note(heard);
         }
-        return queries.await(now -> new Standing(view.leader(), view.membership()));
+        return queries.await(now -> new ClusterView(view.leader(), view.membership()));
     }
 
     /** Persists the commit index. A failure loses no data; it only weakens the detection of a truncated log. */

@@ -35,11 +35,11 @@ final class MembershipMonitor implements Closeable {
      *
      * @param membership the membership at the last applied entry, or null if there is none yet
      */
-    record Standing(@Nullable NodeId leader, @Nullable Snapshot membership) {}
+    record ClusterView(@Nullable NodeId leader, @Nullable Snapshot membership) {}
 
     private final Identity self;
     private final Wire wire;
-    private final Supplier<@Nullable Standing> standing;
+    private final Supplier<@Nullable ClusterView> standing;
     private final Consumer<Operation> client;
     private final Runnable removed;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -61,7 +61,7 @@ final class MembershipMonitor implements Closeable {
     MembershipMonitor(
             Identity self,
             Wire wire,
-            Supplier<@Nullable Standing> standing,
+            Supplier<@Nullable ClusterView> standing,
             Consumer<Operation> client,
             Runnable removed,
             FailureListener failures) {
@@ -86,7 +86,7 @@ final class MembershipMonitor implements Closeable {
     private void run() {
         try {
             while (!closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                Standing now = standing.get();
+                ClusterView now = standing.get();
                 if (now != null && now.membership() != null && isOver(now.leader(), now.membership())) {
                     removed.run();
                     return;

@@ -32,7 +32,7 @@ final class RequestBridge {
 
     private record Call(KvRequest request, CompletableFuture<KvReply> reply) {}
 
-    private record Answered(CompletableFuture<KvReply> to, KvReply reply) {}
+    private record Completion(CompletableFuture<KvReply> to, KvReply reply) {}
 
     private final EventExecutor front;
     private final NodeLoop loop;
@@ -50,7 +50,7 @@ final class RequestBridge {
     private int partSize;
 
     /** The replies of the current iteration. Used only on {@link #loop}. */
-    private List<Answered> answered = new ArrayList<>();
+    private List<Completion> answered = new ArrayList<>();
 
     RequestBridge(EventExecutor front, NodeLoop loop, Server server) {
         this.front = front;
@@ -98,7 +98,7 @@ final class RequestBridge {
 
     private void take(long now, List<Call> part) {
         for (Call call : part) {
-            server.request(now, call.request, reply -> answered.add(new Answered(call.reply, reply)));
+            server.request(now, call.request, reply -> answered.add(new Completion(call.reply, reply)));
         }
         deliver(); // a stopped node runs no further iteration that would deliver the replies
     }
@@ -109,7 +109,7 @@ final class RequestBridge {
      */
     void deliver() {
         if (!answered.isEmpty()) {
-            List<Answered> turn = answered;
+            List<Completion> turn = answered;
             answered = new ArrayList<>(turn.size());
             front.execute(() -> turn.forEach(each -> each.to.complete(each.reply)));
         }

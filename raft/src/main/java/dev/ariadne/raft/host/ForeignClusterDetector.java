@@ -35,7 +35,7 @@ final class ForeignClusterDetector {
 
     /** Returns a one-line reason to reject the connecting peer, or null to accept it. */
     @Nullable
-    String objection(Hello hello, AddressBook book) {
+    String objection(Handshake hello, AddressBook book) {
         Identity from = hello.from();
         Contact member = book.get(from.nodeId());
         if (member == null || from.clusterId() != self.clusterId() || !Address.isOne(member.address())) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerLink {
     /**
-     * The first byte of a handshake response. It is followed by the peer's {@link Hello} or by the reason for a
+     * The first byte of a handshake response. It is followed by the peer's {@link Handshake} or by the reason for a
      * rejection.
      */
     static final int WELCOME = 1;
@@ -55,10 +55,10 @@ final class PeerLink {
     private final Address address;
 
     /** Supplies the handshake for each new connection. */
-    private final Supplier<Hello> hello;
+    private final Supplier<Handshake> hello;
 
     /** Checks the peer's handshake. Returns a one-line reason to reject the peer, or null. */
-    private final Function<Hello, @Nullable String> admission;
+    private final Function<Handshake, @Nullable String> admission;
 
     private final Consumer<String> refusals;
     private final Consumer<NodeId> disconnected;
@@ -94,9 +94,9 @@ final class PeerLink {
     PeerLink(
             NodeId peer,
             Wire wire,
-            Supplier<Hello> hello,
+            Supplier<Handshake> hello,
             Address address,
-            Function<Hello, @Nullable String> admission,
+            Function<Handshake, @Nullable String> admission,
             Consumer<String> refusals,
             Consumer<NodeId> disconnected,
             FailureListener failures) {
@@ -201,7 +201,7 @@ final class PeerLink {
             dialled.connect(address.resolve(), CONNECT_MILLIS_MAX);
             dialled.setSoTimeout(HELLO_MILLIS_MAX);
             Socket talk = wire.dialled(dialled);
-            Hello introduction = hello.get();
+            Handshake introduction = hello.get();
             String refusal = introduce(talk, introduction);
             if (refusal == null) {
                 welcome = true;
@@ -229,7 +229,7 @@ final class PeerLink {
         return welcome;
     }
 
-    private @Nullable String introduce(Socket talk, Hello introduction) throws IOException {
+    private @Nullable String introduce(Socket talk, Handshake introduction) throws IOException {
         String objection = wire.objection(talk, peer);
         if (objection != null) {
             return "at " + address + ": " + objection;
@@ -242,7 +242,7 @@ final class PeerLink {
             return "node " + peer + " at " + address + " rejected the connection: " + new String(reason, UTF_8);
         }
         try {
-            Hello welcome = Hello.decode(in.readNBytes(Hello.BYTES));
+            Handshake welcome = Handshake.decode(in.readNBytes(Handshake.BYTES));
             return welcome.from().nodeId().equals(peer)
                     ? admission.apply(welcome)
                     : "the peer at " + address + " is node " + welcome.from().nodeId() + ", not node " + peer;

@@ -148,7 +148,8 @@ final class PeerLinks {
         links.put(id, link(id, portToCallBack, address, policy::admit));
     }
 
-    private PeerLink link(NodeId id, int portToCallBack, Address address, Function<Hello, @Nullable String> admission) {
+    private PeerLink link(
+            NodeId id, int portToCallBack, Address address, Function<Handshake, @Nullable String> admission) {
         PeerLink link = new PeerLink(
                 id, wire, () -> policy.hello(id, portToCallBack), address, admission, refusals, disconnected, failures);
         link.start();
@@ -179,7 +180,7 @@ final class PeerLinks {
     }
 
     /** Admits an incoming connection and returns null, or returns a one-line reason for rejecting it. */
-    synchronized @Nullable String arrive(Hello hello, Socket socket) {
+    synchronized @Nullable String arrive(Handshake hello, Socket socket) {
         if (closed) {
             return "node " + policy.self().nodeId() + " is shutting down";
         }
@@ -222,7 +223,7 @@ final class PeerLinks {
         unrecognized.add(new UnrecognizedLeader(leader, socket, link));
     }
 
-    private static Address addressOf(Hello hello, Socket socket) {
+    private static Address addressOf(Handshake hello, Socket socket) {
         return new Address(InetAddresses.toUriString(socket.getInetAddress()), hello.peerPort());
     }
 

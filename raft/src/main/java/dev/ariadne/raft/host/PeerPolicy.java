@@ -49,8 +49,8 @@ final class PeerPolicy {
     }
 
     /** Returns the handshake for another node. {@code peerPort} is the port for connecting back, or 0. */
-    Hello hello(NodeId to, int peerPort) {
-        return new Hello(self, to, peerPort, clientPort, leads);
+    Handshake hello(NodeId to, int peerPort) {
+        return new Handshake(self, to, peerPort, clientPort, leads);
     }
 
     /** Sets whether this node is the leader. */
@@ -59,7 +59,7 @@ final class PeerPolicy {
     }
 
     /** Whether the handshake is from a leader that passes all checks other than the incarnation check. */
-    boolean isStrangeLeader(Hello hello) {
+    boolean isStrangeLeader(Handshake hello) {
         Identity from = hello.from();
         return hello.leads()
                 && from.clusterId() == self.clusterId()
@@ -82,7 +82,7 @@ final class PeerPolicy {
     }
 
     /** Admits a peer and returns null, or returns a one-line reason for rejecting it. */
-    synchronized @Nullable String admit(Hello hello) {
+    synchronized @Nullable String admit(Handshake hello) {
         NodeId from = hello.from().nodeId();
         if (hello.from().clusterId() != self.clusterId()) {
             return hello.from() + " does not belong to cluster " + self.clusterId();

@@ -377,10 +377,10 @@ public final class TcpTransport implements Outbox, Closeable {
     private @Nullable Identity receive(
             Socket socket, Socket talk, DataInputStream in, PeerLinks peers, ForeignClusterDetector foreignClusters)
             throws IOException {
-        Hello hello = null;
+        Handshake hello = null;
         String objection;
         try {
-            hello = Hello.decode(in.readNBytes(Hello.BYTES));
+            hello = Handshake.decode(in.readNBytes(Handshake.BYTES));
             objection = wire.objection(talk, hello.from().nodeId());
             if (objection == null) {
                 objection = foreignClusters.objection(hello, book);
@@ -398,7 +398,7 @@ public final class TcpTransport implements Outbox, Closeable {
         return hello.from();
     }
 
-    private static void welcome(OutputStream out, Hello hello) throws IOException {
+    private static void welcome(OutputStream out, Handshake hello) throws IOException {
         out.write(PeerLink.WELCOME);
         out.write(hello.encode());
     }

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 
 /** Tracks the latest {@link Promised} state of each peer, for the incarnation that was last seen. */
 final class Promises {
-    private record Heard(long incarnation, Promised promised) {}
+    private record PeerState(long incarnation, Promised promised) {}
 
     private final long clusterId;
-    private final Map<NodeId, Heard> heard = new TreeMap<>();
+    private final Map<NodeId, PeerState> heard = new TreeMap<>();
 
     Promises(long clusterId) {
         this.clusterId = clusterId;
@@ -28,9 +28,9 @@ final class Promises {
     }
 
     private void hear(NodeId from, long incarnation, Promised promised) {
-        Heard before = heard.get(from);
+        PeerState before = heard.get(from);
         Promised all = before == null || before.incarnation != incarnation ? promised : before.promised.and(promised);
-        heard.put(from, new Heard(incarnation, all));
+        heard.put(from, new PeerState(incarnation, all));
     }
 
     /** Restores the promises that were saved before a restart. */
@@ -53,7 +53,7 @@ final class Promises {
     }
 
     Promised by(Identity other) {
-        Heard known = heard.get(other.nodeId());
+        PeerState known = heard.get(other.nodeId());
         if (known == null
                 || other.clusterId() != clusterId
                 || other.incarnation() == 0

@@ -29,12 +29,8 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.node.SnapshotTransfers.Transfer;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
-import dev.ariadne.raft.node.StorageJob.DropReceived;
-import dev.ariadne.raft.node.StorageJob.KeepChunk;
-import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageJob.SaveSnapshot;
 import dev.ariadne.raft.node.StorageJob.TryAgain;
 import dev.ariadne.raft.node.StorageJob.Write;
@@ -88,7 +84,8 @@ public final class RaftNode {
     private final StateMachine machine;
     private final Outbox outbox;
     private final Consumer<StorageJob> storage;
-    private final SnapshotTransfers transfers;
+    private final OutgoingSnapshots outgoing;
+    private final IncomingSnapshots incoming;
     private final PendingReads reads;
 
     private final Buggify buggify;
@@ -200,10 +197,11 @@ public final class RaftNode {
         raw = new RawNode(config.core(id), log, image.hardState(), random, events);
         raw.setItself(!isStranger(identity));
         reads = new PendingReads(random.nextLong());
-        transfers = new SnapshotTransfers(config.electionTicks());
         StorageWorker worker =
                 new StorageWorker(disk, identity.clusterId(), config.chunkBytes(), recovered.wal(), buggify);
         storage = workers.start("storage-" + id, worker::work, this::onStorage);
+        outgoing = new OutgoingSnapshots(id, raw, outbox, storage, buggify, config.electionTicks());
+        incoming = new IncomingSnapshots(id, raw, outbox, storage);
         nextTick = now + 1 + random.nextLong(config.tickNanos());
     }
 
@@ -228,9 +226,11 @@ public final class RaftNode {
         } else if (isContradicted(message)) {
             foreignMessages++;
         } else if (message instanceof SnapshotChunk chunk) {
-            onChunk(chunk);
+            if (!diskFull) { // otherwise the leader resends the chunk later
+                incoming.onChunk(chunk);
+            }
         } else if (message instanceof SnapshotChunkResponse response) {
-            onChunkResponse(response);
+            outgoing.onChunkResponse(response);
         } else if (diskFull && isToBeWritten(message)) {
             unwritableMessages++;
         } else if (raw.step(message) == RawNode.Stepped.UNKNOWN_PEER) {
@@ -305,7 +305,7 @@ public final class RaftNode {
         wake(now);
         if (failure == null) {
             raw.reportUnreachable(peer);
-            transfers.hurry(peer);
+            outgoing.disconnected(peer);
         }
     }
 
@@ -435,15 +435,7 @@ public final class RaftNode {
             storage.accept(new TryAgain());
             handOver();
         }
-        dropStaleTransfers();
-        for (NodeId to : transfers.tick()) {
-            Transfer transfer = transfers.get(to);
-            if (SnapshotTransfers.isHopeless(transfer) || buggify.at("raft.give-transfer-up")) {
-                giveUp(to);
-            } else {
-                storage.accept(new ReadChunk(to, transfer.snapshot(), transfer.offset()));
-            }
-        }
+        outgoing.tick();
     }
 
     /**
@@ -494,8 +486,7 @@ public final class RaftNode {
             return;
         }
         if (message instanceof InstallSnapshot install) {
-            transfers.start(install.term(), install.to(), install.snapshot());
-            storage.accept(new ReadChunk(install.to(), install.snapshot(), 0));
+            outgoing.start(install);
         } else {
             outbox.send(message);
         }
@@ -597,13 +588,13 @@ public final class RaftNode {
         } else if (result instanceof DiskFull) {
             setDiskFull(true);
         } else if (result instanceof ChunkRead chunk) {
-            onChunkRead(chunk);
+            outgoing.onChunkRead(chunk);
         } else if (result instanceof ChunkMissing missing) {
-            onChunkMissing(missing);
+            outgoing.onChunkMissing(missing);
         } else if (result instanceof ChunkKept kept) {
-            respond(kept.chunk(), kept.received());
+            incoming.onChunkKept(kept);
         } else if (result instanceof SnapshotReceived received) {
-            onSnapshotReceived(received.lastChunk());
+            incoming.onSnapshotReceived(received.lastChunk());
         } else if (result instanceof Failed failed) {
             fail(failed.reason());
         } else {
@@ -664,83 +655,6 @@ public final class RaftNode {
             log.compact(index);
             storage.accept(new Compact(index));
         }
-    }
-
-    // ---- sending snapshots
-
-    private void dropStaleTransfers() {
-        transfers.keepOnly(raw.role() == Role.LEADER ? raw.term() : 0);
-    }
-
-    private void onChunkRead(ChunkRead chunk) {
-        dropStaleTransfers();
-        Transfer transfer = transfers.find(chunk.to(), chunk.snapshot().last());
-        if (transfer != null && transfer.offset() == chunk.offset()) {
-            outbox.send(new SnapshotChunk(
-                    id, chunk.to(), raw.term(), chunk.snapshot(), chunk.offset(), chunk.size(), chunk.data()));
-        }
-    }
-
-    private void onChunkMissing(ChunkMissing missing) {
-        dropStaleTransfers();
-        if (transfers.find(missing.to(), missing.snapshot().last()) != null) {
-            giveUp(missing.to());
-        }
-    }
-
-    private void onChunkResponse(SnapshotChunkResponse response) {
-        dropStaleTransfers();
-        Transfer transfer = transfers.find(response.from(), response.last());
-        if (transfer == null || response.term() != raw.term()) {
-            return;
-        }
-        if (response.received() >= response.size()) {
-            transfers.stop(response.from());
-            raw.reportSnapshot(response.from(), true);
-        } else if (response.received() != transfer.offset()) {
-            transfers.moveTo(response.from(), response.received());
-            storage.accept(new ReadChunk(response.from(), transfer.snapshot(), response.received()));
-        }
-    }
-
-    private void giveUp(NodeId to) {
-        transfers.stop(to);
-        raw.reportSnapshot(to, false);
-    }
-
-    // ---- receiving snapshots
-
-    private void onChunk(SnapshotChunk chunk) {
-        if (chunk.term() != raw.term() || raw.isRestoring() || diskFull) {
-            // The chunk is from an old term, or from a new leader whose heartbeat has not arrived yet, or it cannot be
-            // stored now.
-            return;
-        }
-        if (chunk.snapshot().index() <= raw.commit()) {
-            respond(chunk, chunk.size()); // the remaining chunks are not needed
-            raw.step(install(chunk));
-        } else {
-            storage.accept(new KeepChunk(chunk));
-        }
-    }
-
-    private void onSnapshotReceived(SnapshotChunk chunk) {
-        respond(chunk, chunk.size());
-        if (!raw.isRestoring()) {
-            raw.step(install(chunk));
-        }
-        if (!chunk.snapshot().last().equals(raw.restoring())) {
-            storage.accept(new DropReceived(chunk.snapshot().last()));
-        }
-    }
-
-    private InstallSnapshot install(SnapshotChunk chunk) {
-        return new InstallSnapshot(chunk.from(), id, chunk.term(), chunk.snapshot());
-    }
-
-    private void respond(SnapshotChunk chunk, long received) {
-        outbox.send(new SnapshotChunkResponse(
-                id, chunk.from(), raw.term(), chunk.snapshot().last(), received, chunk.size()));
     }
 
     // ---- state

@@ -31,7 +31,7 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
      *
      * @param newest null if there is no snapshot
      */
-    static Image of(Replay replay, @Nullable Snapshot newest) throws CorruptException {
+    static Image of(LogReplay replay, @Nullable Snapshot newest) throws CorruptException {
         Snapshot snapshot = newest != null ? newest : Snapshot.NOTHING;
         requireNoHole(replay, snapshot);
         boolean keepsLog = contains(replay, snapshot.last());
@@ -42,7 +42,7 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
         return new Image(replay.header().identity(), state, snapshot, before, entries);
     }
 
-    private static void requireNoHole(Replay replay, Snapshot snapshot) throws CorruptException {
+    private static void requireNoHole(LogReplay replay, Snapshot snapshot) throws CorruptException {
         if (snapshot.index() < replay.before().index()) {
             throw new CorruptException(
                     replay.segments().get(0).fileName(),
@@ -58,7 +58,7 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
         }
     }
 
-    private static boolean contains(Replay replay, EntryId id) {
+    private static boolean contains(LogReplay replay, EntryId id) {
         long position = id.index() - replay.before().index();
         if (position < 0 || position > replay.entries().size()) {
             return false;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Inspector {
     /** The result of the previous inspection; null if the next one must start from scratch. */
-    private @Nullable Replay replay;
+    private @Nullable LogReplay replay;
 
     private @Nullable Snapshot snapshot;
 
@@ -25,9 +25,9 @@ public final class Inspector {
     /** @throws IOException in the same cases as {@link Recovered#inspect} */
     public Image inspect(Disk disk) throws IOException {
         List<String> files = disk.list();
-        Replay last = replay;
+        LogReplay last = replay;
         replay = null; // unusable if the following code throws
-        Replay next = last != null && last.goOn(disk, files) ? last : Recovered.replay(disk, files);
+        LogReplay next = last != null && last.goOn(disk, files) ? last : Recovered.replay(disk, files);
         Image image = Image.of(next, readNewest(disk, files, next.header().identity()));
         replay = next;
         return image;

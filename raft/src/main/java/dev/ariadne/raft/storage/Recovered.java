@@ -21,7 +21,7 @@ public record Recovered(Image image, Wal wal) {
      */
     public static Recovered recover(Disk disk, WalOptions options) throws IOException {
         List<String> files = disk.list();
-        Replay replay = replay(disk, files);
+        LogReplay replay = replay(disk, files);
         Image image = join(disk, files, replay);
         rewrite(disk, files, replay, image);
         Wal wal = new Wal(disk, options, replay);
@@ -43,9 +43,9 @@ public record Recovered(Image image, Wal wal) {
         return join(disk, files, replay(disk, files));
     }
 
-    static Replay replay(Disk disk, List<String> files) throws IOException {
+    static LogReplay replay(Disk disk, List<String> files) throws IOException {
         if (!FileNames.segments(files).isEmpty()) {
-            return Replay.of(disk, files);
+            return LogReplay.of(disk, files);
         }
         if (!FileNames.snapshots(files).isEmpty()) {
             throw new CorruptException(disk.toString(), "holds snapshots, but the log is missing");
@@ -53,7 +53,7 @@ public record Recovered(Image image, Wal wal) {
         throw new IOException(disk + " is not formatted; a new replica is formatted once before its first start");
     }
 
-    private static Image join(Disk disk, List<String> files, Replay replay) throws IOException {
+    private static Image join(Disk disk, List<String> files, LogReplay replay) throws IOException {
         return Image.of(replay, readNewest(disk, files, replay.header().identity()));
     }
 
@@ -74,7 +74,7 @@ public record Recovered(Image image, Wal wal) {
      * exist only in the page cache and never reach the disk. All other files were synced successfully before anything
      * depended on them.
      */
-    private static void rewrite(Disk disk, List<String> files, Replay replay, Image image) throws IOException {
+    private static void rewrite(Disk disk, List<String> files, LogReplay replay, Image image) throws IOException {
         for (String unfinished : FileNames.unfinished(files)) {
             disk.delete(unfinished);
         }

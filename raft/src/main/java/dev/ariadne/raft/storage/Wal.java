@@ -57,7 +57,7 @@ public final class Wal implements Closeable {
     private @Nullable Throwable failure;
 
     /** Opens the log after a replay. Recovery must have rewritten the last segment without its torn tail. */
-    Wal(Disk disk, WalOptions options, Replay replay) throws IOException {
+    Wal(Disk disk, WalOptions options, LogReplay replay) throws IOException {
         this.disk = disk;
         this.options = options;
         identity = replay.header().identity();

@@ -36,11 +36,13 @@ class HostilePeersTest {
             for (int id = 1; id <= 3; id++) {
                 NodeId node = NodeId.of(id);
                 open.addAll(crowd(cluster.address(id)));
-                says(open, cluster.address(id), new Hello(new Identity(TcpNode.CLUSTER + 1, NINE, 1), node, 0, 0));
-                says(open, cluster.address(id), new Hello(guest, NodeId.of(8), 0, 0));
-                says(open, cluster.address(id), new Hello(guest, node, 0, 0), new byte[] {'A', 'R', 0, 1, 127, 0, 0, 0
+                says(open, cluster.address(id), new Handshake(new Identity(TcpNode.CLUSTER + 1, NINE, 1), node, 0, 0));
+                says(open, cluster.address(id), new Handshake(guest, NodeId.of(8), 0, 0));
+                says(open, cluster.address(id), new Handshake(guest, node, 0, 0), new byte[] {
+                    'A', 'R', 0, 1, 127, 0, 0, 0
                 });
-                says(open, cluster.address(id), new Hello(guest, node, 0, 0), new byte[] {'A', 'R', 0, 1, 3, 0, 0, 0});
+                says(open, cluster.address(id), new Handshake(guest, node, 0, 0), new byte[] {'A', 'R', 0, 1, 3, 0, 0, 0
+                });
             }
             cluster.propose(10, 50, expected);
             cluster.everyone_has(expected);
@@ -65,7 +67,7 @@ class HostilePeersTest {
         return crowd;
     }
 
-    private static void says(List<Socket> open, Address address, Hello hello, byte... more) throws IOException {
+    private static void says(List<Socket> open, Address address, Handshake hello, byte... more) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port());
         open.add(socket);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -46,8 +46,8 @@ class IntroductionFuzzTest {
     @Test
     void handshakes_are_decoded_or_rejected() throws Exception {
         List<byte[]> valid =
-                List.of(new Hello(PEER, ONE, 9021, 9121, true).encode(), new Hello(PEER, ONE, 0, 0).encode());
-        new Fuzz("hellos", CodecException.class, 1 << 15, 16).run(valid, IntroductionFuzzTest::seal, Hello::decode);
+                List.of(new Handshake(PEER, ONE, 9021, 9121, true).encode(), new Handshake(PEER, ONE, 0, 0).encode());
+        new Fuzz("hellos", CodecException.class, 1 << 15, 16).run(valid, IntroductionFuzzTest::seal, Handshake::decode);
     }
 
     @Test
@@ -113,7 +113,7 @@ class IntroductionFuzzTest {
                     KnownPeers.open(directory),
                     (from, message) -> received.add(message));
             ByteArrayOutputStream talk = new ByteArrayOutputStream();
-            talk.write(new Hello(PEER, ONE, 0, 0).encode());
+            talk.write(new Handshake(PEER, ONE, 0, 0).encode());
             talk.write(MessageCodec.encode(77, new ReadIndex(TWO, ONE, Bytes.wrap(new byte[20]))));
             List<byte[]> valid = List.of(talk.toByteArray());
             new Fuzz("connections", IOException.class, 4 << 20, 64)
@@ -125,7 +125,7 @@ class IntroductionFuzzTest {
                             Arrays::toString);
             Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
-                socket.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+                socket.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
                 socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
                 eventually("a valid message is received", () -> received.contains(heartbeat));
             }

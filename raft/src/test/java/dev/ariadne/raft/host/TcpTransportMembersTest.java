@@ -308,8 +308,8 @@ class TcpTransportMembersTest {
         three.setSoTimeout(10_000);
         Socket call = three.accept();
         open.push(call);
-        assertThat(call.getInputStream().readNBytes(Hello.BYTES))
-                .isEqualTo(new Hello(SELF, THREE, transport.port(), 8080, true).encode());
+        assertThat(call.getInputStream().readNBytes(Handshake.BYTES))
+                .isEqualTo(new Handshake(SELF, THREE, transport.port(), 8080, true).encode());
     }
 
     // ---- simulated peers
@@ -333,12 +333,12 @@ class TcpTransportMembersTest {
     }
 
     /** Every simulated node has client port 9129. */
-    private static Hello hello(NodeId from, long incarnation, int peerPort) {
-        return new Hello(new Identity(77, from, incarnation), ONE, peerPort, 9129);
+    private static Handshake hello(NodeId from, long incarnation, int peerPort) {
+        return new Handshake(new Identity(77, from, incarnation), ONE, peerPort, 9129);
     }
 
-    private static Hello leader(NodeId from, long incarnation, int peerPort) {
-        return new Hello(new Identity(77, from, incarnation), ONE, peerPort, 9129, true);
+    private static Handshake leader(NodeId from, long incarnation, int peerPort) {
+        return new Handshake(new Identity(77, from, incarnation), ONE, peerPort, 9129, true);
     }
 
     /** Accepts the transport's connection to a member. */
@@ -351,14 +351,14 @@ class TcpTransportMembersTest {
         Socket socket = server.accept();
         open.push(socket);
         socket.setSoTimeout(10_000);
-        assertThat(socket.getInputStream().readNBytes(Hello.BYTES))
-                .isEqualTo(new Hello(SELF, as, peerPort, 8080).encode());
+        assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
+                .isEqualTo(new Handshake(SELF, as, peerPort, 8080).encode());
         socket.getOutputStream().write(PeerLink.WELCOME);
         socket.getOutputStream().write(hello(as, incarnation, 0).encode());
         return socket;
     }
 
-    private Socket call(Hello hello) throws IOException {
+    private Socket call(Handshake hello) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port());
         open.push(socket);
         socket.setSoTimeout(10_000);
@@ -366,15 +366,15 @@ class TcpTransportMembersTest {
         return socket;
     }
 
-    private Socket welcomed(Hello hello) throws IOException {
+    private Socket welcomed(Handshake hello) throws IOException {
         Socket socket = call(hello);
         assertThat(socket.getInputStream().read()).isEqualTo(PeerLink.WELCOME);
-        assertThat(socket.getInputStream().readNBytes(Hello.BYTES))
-                .isEqualTo(new Hello(SELF, hello.from().nodeId(), 0, 8080).encode());
+        assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
+                .isEqualTo(new Handshake(SELF, hello.from().nodeId(), 0, 8080).encode());
         return socket;
     }
 
-    private void refused(Hello hello, String line) throws IOException {
+    private void refused(Handshake hello, String line) throws IOException {
         Socket socket = call(hello);
         assertThat(socket.getInputStream().read()).isEqualTo(PeerLink.REFUSED);
         assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).isEqualTo(line);

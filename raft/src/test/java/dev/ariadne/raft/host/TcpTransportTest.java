@@ -87,10 +87,10 @@ class TcpTransportTest {
     @Test
     void messages_arrive_after_the_handshake() throws IOException {
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
-        try (Socket socket = dial(new Hello(PEER, ONE, 0, 9121))) {
+        try (Socket socket = dial(new Handshake(PEER, ONE, 0, 9121))) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             assertThat(in.readUnsignedByte()).isEqualTo(PeerLink.WELCOME);
-            assertThat(in.readNBytes(Hello.BYTES)).isEqualTo(new Hello(SELF, TWO, 0, 8080).encode());
+            assertThat(in.readNBytes(Handshake.BYTES)).isEqualTo(new Handshake(SELF, TWO, 0, 8080).encode());
             socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
             eventually("it arrives", () -> received.contains(heartbeat));
         }
@@ -100,56 +100,56 @@ class TcpTransportTest {
     @Test
     void invalid_handshakes_are_rejected_with_one_line() throws IOException {
         refused(
-                new Hello(new Identity(78, TWO, 22), ONE, 0, 0),
+                new Handshake(new Identity(78, TWO, 22), ONE, 0, 0),
                 "node 2 incarnation 22 of cluster 78 does not belong to cluster 77");
-        refused(new Hello(PEER, NodeId.of(3), 0, 0), "node 2 tried to connect to node 3, but this is node 1");
-        refused(new Hello(new Identity(77, ONE, 22), ONE, 0, 0), "another node also has ID 1");
-        byte[] damaged = new Hello(PEER, ONE, 0, 0).encode();
+        refused(new Handshake(PEER, NodeId.of(3), 0, 0), "node 2 tried to connect to node 3, but this is node 1");
+        refused(new Handshake(new Identity(77, ONE, 22), ONE, 0, 0), "another node also has ID 1");
+        byte[] damaged = new Handshake(PEER, ONE, 0, 0).encode();
         damaged[20] ^= 1;
         refused(damaged, "the client at /127.0.0.1 is not a Raft peer: the handshake does not match its checksum");
-        refused(new byte[Hello.BYTES], "the client at /127.0.0.1 is not a Raft peer: invalid handshake magic 0");
+        refused(new byte[Handshake.BYTES], "the client at /127.0.0.1 is not a Raft peer: invalid handshake magic 0");
     }
 
     @Test
     void peer_that_sends_more_than_the_handshake_still_receives_the_rejection() throws IOException {
-        byte[] more = Arrays.copyOf(new Hello(PEER, NodeId.of(3), 0, 0).encode(), 100_000);
+        byte[] more = Arrays.copyOf(new Handshake(PEER, NodeId.of(3), 0, 0).encode(), 100_000);
         refused(more, "node 2 tried to connect to node 3, but this is node 1");
     }
 
     @Test
     void different_incarnation_is_rejected_even_after_a_restart() throws IOException {
-        dial(new Hello(PEER, ONE, 0, 0)).getInputStream().readNBytes(1 + Hello.BYTES);
+        dial(new Handshake(PEER, ONE, 0, 0)).getInputStream().readNBytes(1 + Handshake.BYTES);
         String line = "node 2 lost its disk: it came back as incarnation 23;"
                 + " remove it from the cluster and add it again with this incarnation";
-        refused(new Hello(new Identity(77, TWO, 23), ONE, 0, 0), line);
+        refused(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0), line);
         stop();
         start();
         refusals.clear();
-        refused(new Hello(new Identity(77, TWO, 23), ONE, 0, 0), line);
+        refused(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0), line);
     }
 
     @Test
     void outgoing_connection_checks_the_cluster_of_the_peer() throws IOException {
-        hangs_up_on(new Hello(new Identity(78, TWO, 22), ONE, 0, 0));
+        hangs_up_on(new Handshake(new Identity(78, TWO, 22), ONE, 0, 0));
         assertThat(refusals).containsExactly("node 2 incarnation 22 of cluster 78 does not belong to cluster 77");
     }
 
     @Test
     void outgoing_connection_is_closed_if_the_incarnation_has_changed() throws IOException {
-        try (Socket met = dial(new Hello(PEER, ONE, 0, 0))) {
-            met.getInputStream().readNBytes(1 + Hello.BYTES);
-            hangs_up_on(new Hello(new Identity(77, TWO, 23), ONE, 0, 0));
+        try (Socket met = dial(new Handshake(PEER, ONE, 0, 0))) {
+            met.getInputStream().readNBytes(1 + Handshake.BYTES);
+            hangs_up_on(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0));
         }
         assertThat(refusals)
                 .containsExactly("node 2 lost its disk: it came back as incarnation 23;"
                         + " remove it from the cluster and add it again with this incarnation");
     }
 
-    private void hangs_up_on(Hello welcome) throws IOException {
+    private void hangs_up_on(Handshake welcome) throws IOException {
         try (Socket socket = peer.accept()) {
             socket.setSoTimeout(10_000);
-            assertThat(socket.getInputStream().readNBytes(Hello.BYTES))
-                    .isEqualTo(new Hello(SELF, TWO, transport.port(), 8080).encode());
+            assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
+                    .isEqualTo(new Handshake(SELF, TWO, transport.port(), 8080).encode());
             socket.getOutputStream().write(PeerLink.WELCOME);
             socket.getOutputStream().write(welcome.encode());
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
@@ -175,9 +175,9 @@ class TcpTransportTest {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
         Message message = new AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), 0);
         try (Socket asleep = peer.accept()) {
-            asleep.getInputStream().readNBytes(Hello.BYTES);
+            asleep.getInputStream().readNBytes(Handshake.BYTES);
             asleep.getOutputStream().write(PeerLink.WELCOME);
-            asleep.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+            asleep.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             eventually("the queue is full", () -> {
                 for (int i = 0; i < 1000; i++) {
                     transport.send(message);
@@ -192,9 +192,9 @@ class TcpTransportTest {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
         try (Socket slow = peer.accept()) {
             DataInputStream in = new DataInputStream(slow.getInputStream());
-            in.readNBytes(Hello.BYTES);
+            in.readNBytes(Handshake.BYTES);
             slow.getOutputStream().write(PeerLink.WELCOME);
-            slow.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+            slow.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             AtomicLong sent = new AtomicLong();
             Runnable send = () -> transport.send(
                     new AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), sent.incrementAndGet()));
@@ -228,9 +228,9 @@ class TcpTransportTest {
     void transport_reconnects_to_a_restarted_peer() throws IOException {
         for (int life = 0; life < 3; life++) {
             try (Socket socket = peer.accept()) {
-                socket.getInputStream().readNBytes(Hello.BYTES);
+                socket.getInputStream().readNBytes(Handshake.BYTES);
                 socket.getOutputStream().write(PeerLink.WELCOME);
-                socket.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+                socket.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
                 Heartbeat heartbeat = new Heartbeat(ONE, TWO, 1, life, 0, 0);
                 byte[] frame = MessageCodec.encode(77, heartbeat);
                 eventually("a message gets through", () -> {
@@ -251,14 +251,14 @@ class TcpTransportTest {
     }
 
     private void ends_the_connection(byte[] frame) throws IOException {
-        try (Socket socket = dial(new Hello(PEER, ONE, 0, 0))) {
-            socket.getInputStream().readNBytes(1 + Hello.BYTES);
+        try (Socket socket = dial(new Handshake(PEER, ONE, 0, 0))) {
+            socket.getInputStream().readNBytes(1 + Handshake.BYTES);
             socket.getOutputStream().write(frame);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
     }
 
-    private void refused(Hello hello, String line) throws IOException {
+    private void refused(Handshake hello, String line) throws IOException {
         refused(hello.encode(), line);
     }
 
@@ -271,7 +271,7 @@ class TcpTransportTest {
         assertThat(refusals).contains(line);
     }
 
-    private Socket dial(Hello hello) throws IOException {
+    private Socket dial(Handshake hello) throws IOException {
         return dial(hello.encode());
     }
 

@@ -101,9 +101,9 @@ class WireTest {
         try (Socket socket = peer.accept()) {
             Socket talk = wire(ours.sign("node-2")).accepted(socket);
             DataInputStream in = new DataInputStream(talk.getInputStream());
-            in.readNBytes(Hello.BYTES);
+            in.readNBytes(Handshake.BYTES);
             talk.getOutputStream().write(PeerLink.WELCOME);
-            talk.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+            talk.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             for (int i = 0; i < 3; i++) {
                 Heartbeat heartbeat = new Heartbeat(ONE, TWO, 1, i, 0, 0);
                 byte[] frame = MessageCodec.encode(77, heartbeat);
@@ -212,7 +212,7 @@ class WireTest {
                 "the client at /127.0.0.1 is not a Raft peer: it presented no certificate from the trusted authority");
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
             plain.setSoTimeout(10_000);
-            plain.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+            plain.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             assertThat(plain.getInputStream().readAllBytes()).hasSizeLessThan(20);
         }
         eventually(
@@ -283,11 +283,11 @@ class WireTest {
     }
 
     private static int introduced(Socket talk) throws IOException {
-        talk.getOutputStream().write(new Hello(PEER, ONE, 0, 0).encode());
+        talk.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
         DataInputStream in = new DataInputStream(talk.getInputStream());
         int answer = in.readUnsignedByte();
         if (answer == PeerLink.WELCOME) {
-            in.readNBytes(Hello.BYTES);
+            in.readNBytes(Handshake.BYTES);
         }
         return answer;
     }

@@ -46,7 +46,7 @@ public final class CycleFinder {
 
     private void search(Region region) {
         int before = cycles.size();
-        Map<Layers, Boolean> known = new EnumMap<>(Layers.class);
+        Map<ForbiddenCycles, Boolean> known = new EnumMap<>(ForbiddenCycles.class);
         CycleSearch search = new CycleSearch(region, steps);
         Set<CycleClass> plain = search(region, search, false, EnumSet.noneOf(CycleClass.class), known);
         if (time != Time.NONE) {
@@ -62,7 +62,11 @@ public final class CycleFinder {
 
     /** Searches for every class that is not yet implied, and returns the classes that are implied afterwards. */
     private Set<CycleClass> search(
-            Region region, CycleSearch search, boolean timed, Set<CycleClass> implied, Map<Layers, Boolean> known) {
+            Region region,
+            CycleSearch search,
+            boolean timed,
+            Set<CycleClass> implied,
+            Map<ForbiddenCycles, Boolean> known) {
         Set<CycleClass> now = EnumSet.noneOf(CycleClass.class);
         now.addAll(implied);
         for (CycleClass kind : CycleClass.values()) {
@@ -92,12 +96,12 @@ public final class CycleFinder {
         }
     }
 
-    private static Layers layers(CycleClass kind) {
+    private static ForbiddenCycles layers(CycleClass kind) {
         return switch (kind) {
-            case G0 -> Layers.READ_UNCOMMITTED;
-            case G1C -> Layers.READ_COMMITTED;
-            case G_SINGLE, G_NONADJACENT -> Layers.SNAPSHOT_ISOLATION;
-            case G2 -> Layers.SERIALIZABLE;
+            case G0 -> ForbiddenCycles.READ_UNCOMMITTED;
+            case G1C -> ForbiddenCycles.READ_COMMITTED;
+            case G_SINGLE, G_NONADJACENT -> ForbiddenCycles.SNAPSHOT_ISOLATION;
+            case G2 -> ForbiddenCycles.SERIALIZABLE;
         };
     }
 }

@@ -54,17 +54,17 @@ public final class Dependencies {
 
     /** Returns whether there is no write cycle (G0). */
     public boolean readUncommitted(Time time) {
-        return !hasCycle(time, Layers.READ_UNCOMMITTED);
+        return !hasCycle(time, ForbiddenCycles.READ_UNCOMMITTED);
     }
 
     /** Returns whether there is no circular information flow (G1c). */
     public boolean readCommitted(Time time) {
-        return !hasCycle(time, Layers.READ_COMMITTED);
+        return !hasCycle(time, ForbiddenCycles.READ_COMMITTED);
     }
 
     /** Returns whether each transaction can have read a prefix of one total commit order. */
     public boolean prefix(Time time) {
-        return !hasCycle(time, Layers.PREFIX);
+        return !hasCycle(time, ForbiddenCycles.PREFIX);
     }
 
     /**
@@ -72,10 +72,10 @@ public final class Dependencies {
      * snapshot.
      */
     public boolean snapshotIsolation(Time time) {
-        return !hasCycle(time, Layers.SNAPSHOT_ISOLATION);
+        return !hasCycle(time, ForbiddenCycles.SNAPSHOT_ISOLATION);
     }
 
-    private boolean hasCycle(Time asked, Layers layers) {
+    private boolean hasCycle(Time asked, ForbiddenCycles layers) {
         Time time = asked.in(graph.history());
         int[] successors = time == Time.PROCESS ? graph.successors() : new int[0];
         for (int[] component : inGraph(time)) {

@@ -17,7 +17,7 @@ final class Versions {
     private static final int NO_READ = -1;
 
     private final TransactionHistory history;
-    private final Appends appends;
+    private final AppendIndex appends;
 
     /** The longest read of each key, as a list of the history, or -1 if all reads are empty. */
     private final int[] longest;
@@ -56,7 +56,7 @@ final class Versions {
 
     Versions(TransactionHistory history) {
         this.history = history;
-        this.appends = new Appends(history);
+        this.appends = new AppendIndex(history);
         int keys = history.keyCount();
         this.longestReads = new int[keys];
         this.longest = new int[keys];
@@ -247,7 +247,7 @@ final class Versions {
         return longestReads[key];
     }
 
-    Appends appends() {
+    AppendIndex appends() {
         return appends;
     }
 

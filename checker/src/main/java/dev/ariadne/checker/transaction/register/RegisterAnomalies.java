@@ -16,8 +16,8 @@ final class RegisterAnomalies {
     private static final int REPORTED_MAX = 100;
 
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
     private final List<Occurrence> found = new ArrayList<>();
     private final Map<Phenomenon, Integer> count = new EnumMap<>(Phenomenon.class);
 
@@ -27,7 +27,7 @@ final class RegisterAnomalies {
     /** For each key, the first committed transaction that read the initial state and then wrote the key, plus 1. */
     private final int[] firstUpdaters;
 
-    private RegisterAnomalies(TransactionHistory history, Writers writers, External external) {
+    private RegisterAnomalies(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         this.history = history;
         this.writers = writers;
         this.external = external;
@@ -35,7 +35,7 @@ final class RegisterAnomalies {
         this.firstUpdaters = new int[history.keyCount()];
     }
 
-    static List<Occurrence> of(TransactionHistory history, Writers writers, External external) {
+    static List<Occurrence> of(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         RegisterAnomalies anomalies = new RegisterAnomalies(history, writers, external);
         for (int transaction = 0; transaction < history.size(); transaction++) {
             if (history.ok(transaction)) {
@@ -68,7 +68,7 @@ final class RegisterAnomalies {
     private void read(int reader, int step) {
         int write = writers.of(step);
         String what = key(step) + " as " + value(step);
-        if (write == Writers.UNWRITTEN) {
+        if (write == WriterIndex.UNWRITTEN) {
             add(
                     Phenomenon.THIN_AIR_READ,
                     history.key(step),
@@ -144,7 +144,7 @@ final class RegisterAnomalies {
 
     private void update(int transaction, int read) {
         int write = writers.of(read);
-        if (write < Writers.INITIAL) {
+        if (write < WriterIndex.INITIAL) {
             return;
         }
         int[] table = write < 0 ? firstUpdaters : updaters;

@@ -13,8 +13,8 @@ import java.util.Arrays;
  */
 final class RegisterDependencies {
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
     private final EdgeList edges;
 
     /** The heads of linked lists of the reads of each write that were followed by a write to the key. 0 ends a list. */
@@ -22,7 +22,7 @@ final class RegisterDependencies {
 
     private final int[] nextReplacer;
 
-    private RegisterDependencies(TransactionHistory history, Writers writers, External external) {
+    private RegisterDependencies(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         this.history = history;
         this.writers = writers;
         this.external = external;
@@ -31,7 +31,7 @@ final class RegisterDependencies {
         this.nextReplacer = new int[history.steps()];
     }
 
-    static EdgeList of(TransactionHistory history, Writers writers, External external) {
+    static EdgeList of(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         RegisterDependencies dependencies = new RegisterDependencies(history, writers, external);
         dependencies.findReplacers();
         dependencies.reads();
@@ -49,7 +49,7 @@ final class RegisterDependencies {
                 continue;
             }
             for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
-                int write = history.isRead(step) ? writers.of(step) : Writers.UNKNOWN;
+                int write = history.isRead(step) ? writers.of(step) : WriterIndex.UNKNOWN;
                 if (write >= 0 && counts(step) && writesLater(step)) {
                     nextReplacer[step] = replacers[write];
                     replacers[write] = step + 1;
@@ -70,7 +70,7 @@ final class RegisterDependencies {
 
     private void reads() {
         for (int step = 0; step < history.steps(); step++) {
-            int write = history.isRead(step) ? writers.of(step) : Writers.UNKNOWN;
+            int write = history.isRead(step) ? writers.of(step) : WriterIndex.UNKNOWN;
             if (write < 0 || !counts(step)) {
                 continue;
             }
@@ -88,7 +88,7 @@ final class RegisterDependencies {
     private void initial() {
         Ints[] readers = new Ints[history.keyCount()];
         for (int step = 0; step < history.steps(); step++) {
-            if (history.isRead(step) && writers.of(step) == Writers.INITIAL && counts(step)) {
+            if (history.isRead(step) && writers.of(step) == WriterIndex.INITIAL && counts(step)) {
                 int key = history.key(step);
                 readers[key] = readers[key] == null ? new Ints(0) : readers[key];
                 readers[key].add(history.transactionOf(step));

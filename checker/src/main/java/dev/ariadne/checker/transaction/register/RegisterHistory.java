@@ -21,8 +21,8 @@ public final class RegisterHistory implements Inference, Accesses {
     private static final long STEPS_MAX = 200_000_000;
 
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
     private final Dependencies dependencies;
 
     /** Whether each transaction took effect: it committed, or one of its writes was read. */
@@ -31,15 +31,15 @@ public final class RegisterHistory implements Inference, Accesses {
     /** Finds the writer of each read. Throws IllegalArgumentException if a read is ambiguous. */
     public RegisterHistory(TransactionHistory history) {
         this.history = history;
-        this.writers = new Writers(history);
-        this.external = new External(history);
+        this.writers = new WriterIndex(history);
+        this.external = new ExternalSteps(history);
         this.dependencies = new Dependencies(RegisterDependencies.of(history, writers, external));
         this.effective = new boolean[history.size()];
         for (int i = 0; i < effective.length; i++) {
             effective[i] = history.ok(i);
         }
         for (int step = 0; step < history.steps(); step++) {
-            int write = history.isRead(step) ? writers.of(step) : Writers.UNKNOWN;
+            int write = history.isRead(step) ? writers.of(step) : WriterIndex.UNKNOWN;
             if (write >= 0
                     && history.ok(history.transactionOf(step))
                     && !history.failed(history.transactionOf(write))) {
@@ -105,6 +105,6 @@ public final class RegisterHistory implements Inference, Accesses {
     @Override
     public int source(int step) {
         int write = external.outerRead(step) ? writers.of(step) : NONE;
-        return write == Writers.INITIAL ? INITIAL : write < 0 ? NONE : write;
+        return write == WriterIndex.INITIAL ? INITIAL : write < 0 ? NONE : write;
     }
 }

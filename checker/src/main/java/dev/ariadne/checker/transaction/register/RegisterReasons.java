@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Explains the dependencies between transactions on registers. */
 final class RegisterReasons {
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
 
-    RegisterReasons(TransactionHistory history, Writers writers, External external) {
+    RegisterReasons(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         this.history = history;
         this.writers = writers;
         this.external = external;
@@ -108,7 +108,7 @@ final class RegisterReasons {
     }
 
     private @Nullable Reason seen(int first, int read) {
-        int write = history.isRead(read) && external.outerRead(read) ? writers.of(read) : Writers.UNKNOWN;
+        int write = history.isRead(read) && external.outerRead(read) ? writers.of(read) : WriterIndex.UNKNOWN;
         if (write < 0 || history.transactionOf(write) != first) {
             return null;
         }
@@ -130,7 +130,7 @@ final class RegisterReasons {
                 continue;
             }
             int seen = writers.of(step);
-            if (seen == Writers.INITIAL) {
+            if (seen == WriterIndex.INITIAL) {
                 return reason(
                         Dependency.RW,
                         step,

@@ -19,11 +19,11 @@ final class RegisterVisibility {
     private static final long BITS_MAX = 4_000_000_000L;
 
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
     private final boolean[] effective;
 
-    RegisterVisibility(TransactionHistory history, Writers writers, External external, boolean[] effective) {
+    RegisterVisibility(TransactionHistory history, WriterIndex writers, ExternalSteps external, boolean[] effective) {
         this.history = history;
         this.writers = writers;
         this.external = external;
@@ -50,7 +50,7 @@ final class RegisterVisibility {
 
     /** Returns the transaction from which a step read, or -1. */
     private int source(int step) {
-        int write = history.isRead(step) && external.outerRead(step) ? writers.of(step) : Writers.UNKNOWN;
+        int write = history.isRead(step) && external.outerRead(step) ? writers.of(step) : WriterIndex.UNKNOWN;
         return write < 0 || !effective[history.transactionOf(step)] ? -1 : history.transactionOf(write);
     }
 
@@ -65,7 +65,7 @@ final class RegisterVisibility {
             }
             for (int step = history.firstStep(reader); step < history.stepsEnd(reader); step++) {
                 if (history.isRead(step) && history.key(step) == history.key(write) && external.outerRead(step)) {
-                    if (writers.of(step) == Writers.INITIAL) {
+                    if (writers.of(step) == WriterIndex.INITIAL) {
                         return false;
                     }
                     if (source(step) >= 0) {

@@ -11,13 +11,13 @@ import java.util.List;
 /** Finds cycles of a key's versions, in which the writer of each version had read the previous one. */
 final class VersionCycles {
     private final TransactionHistory history;
-    private final Writers writers;
-    private final External external;
+    private final WriterIndex writers;
+    private final ExternalSteps external;
 
     /** For each committed write, the other transaction's write that it had read before, plus 1, or 0. */
     private final int[] before;
 
-    private VersionCycles(TransactionHistory history, Writers writers, External external) {
+    private VersionCycles(TransactionHistory history, WriterIndex writers, ExternalSteps external) {
         this.history = history;
         this.writers = writers;
         this.external = external;
@@ -25,7 +25,7 @@ final class VersionCycles {
     }
 
     /** Returns up to {@code max} cycles. */
-    static List<Occurrence> of(TransactionHistory history, Writers writers, External external, int max) {
+    static List<Occurrence> of(TransactionHistory history, WriterIndex writers, ExternalSteps external, int max) {
         VersionCycles cycles = new VersionCycles(history, writers, external);
         int[] read = new int[history.keyCount()]; // per key: the last read of another transaction's write, plus 1
         for (int step = 0; step < history.steps(); step++) {

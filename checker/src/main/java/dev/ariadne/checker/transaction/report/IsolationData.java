@@ -46,7 +46,7 @@ final class IsolationData {
         return models.stream().map(ConsistencyModel::title).toList();
     }
 
-    private Map<String, @Nullable Object> anomaly(IsolationReport.Shown shown) {
+    private Map<String, @Nullable Object> anomaly(IsolationReport.Summary shown) {
         Occurrence occurrence = shown.occurrence();
         Map<String, @Nullable Object> anomaly = new LinkedHashMap<>();
         anomaly.put("type", shown.phenomenon().title());

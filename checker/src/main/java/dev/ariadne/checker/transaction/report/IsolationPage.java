@@ -88,7 +88,7 @@ final class IsolationPage {
         out.append("</ul>\n");
     }
 
-    private void anomaly(IsolationReport.Shown shown) {
+    private void anomaly(IsolationReport.Summary shown) {
         Occurrence occurrence = shown.occurrence();
         out.append("<section>\n<h2>")
                 .append(shown.phenomenon().title())

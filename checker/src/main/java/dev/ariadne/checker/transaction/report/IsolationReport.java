@@ -15,13 +15,13 @@ import java.util.Map;
 /** Explains an isolation verdict as text, HTML or JSON. */
 public final class IsolationReport implements TransactionReport {
     /** A phenomenon with its shortest occurrence and the number of occurrences. */
-    record Shown(Phenomenon phenomenon, Occurrence occurrence, int count) {}
+    record Summary(Phenomenon phenomenon, Occurrence occurrence, int count) {}
 
     final IsolationVerdict verdict;
     final TransactionText text;
 
     /** The anomalies that violate the requested model, worst first. */
-    final List<Shown> shown = new ArrayList<>();
+    final List<Summary> shown = new ArrayList<>();
 
     public IsolationReport(IsolationVerdict verdict) {
         this.verdict = verdict;
@@ -44,7 +44,7 @@ public final class IsolationReport implements TransactionReport {
                         .add(occurrence);
             }
         }
-        occurrences.forEach((phenomenon, all) -> shown.add(new Shown(
+        occurrences.forEach((phenomenon, all) -> shown.add(new Summary(
                 phenomenon,
                 all.stream()
                         .min(Comparator.comparingInt(each -> each.transactions().size()))
@@ -106,7 +106,7 @@ public final class IsolationReport implements TransactionReport {
     @Override
     public String text() {
         StringBuilder out = new StringBuilder();
-        for (Shown each : shown) {
+        for (Summary each : shown) {
             out.append(each.phenomenon.title())
                     .append(", ")
                     .append(each.phenomenon.meaning())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessControl {
     /** An access level. Each level includes the preceding ones. */
-    enum Right {
+    enum AccessLevel {
         NOTHING,
         USE,
         ADMINISTER
@@ -61,34 +61,34 @@ public final class AccessControl {
      * @param authorization the {@code Authorization} header, or null if there is none
      * @param names the names in the client's verified certificate; empty if there is no certificate
      */
-    Right right(@Nullable String authorization, Collection<String> names) {
-        Right byCertificate = rightOf(names);
+    AccessLevel right(@Nullable String authorization, Collection<String> names) {
+        AccessLevel byCertificate = rightOf(names);
         String token = token(authorization);
-        Right byToken = token == null ? unasked() : rightOf(token);
+        AccessLevel byToken = token == null ? unasked() : rightOf(token);
         return byCertificate.compareTo(byToken) > 0 ? byCertificate : byToken;
     }
 
     /** Returns the right of a client without credentials. */
-    private Right unasked() {
+    private AccessLevel unasked() {
         if (asks()) {
-            return Right.NOTHING;
+            return AccessLevel.NOTHING;
         }
-        return administrators.isEmpty() ? Right.ADMINISTER : Right.USE;
+        return administrators.isEmpty() ? AccessLevel.ADMINISTER : AccessLevel.USE;
     }
 
-    private Right rightOf(String token) {
+    private AccessLevel rightOf(String token) {
         if (administrators.has(token) || (administrators.isEmpty() && users.has(token))) {
-            return Right.ADMINISTER;
+            return AccessLevel.ADMINISTER;
         }
-        return users.has(token) ? Right.USE : unasked();
+        return users.has(token) ? AccessLevel.USE : unasked();
     }
 
-    private static Right rightOf(Collection<String> names) {
+    private static AccessLevel rightOf(Collection<String> names) {
         if (names.isEmpty()) {
-            return Right.NOTHING;
+            return AccessLevel.NOTHING;
         }
         boolean administers = names.stream().anyMatch(name -> name.equals("admin") || name.matches("node-[0-9]+"));
-        return administers ? Right.ADMINISTER : Right.USE;
+        return administers ? AccessLevel.ADMINISTER : AccessLevel.USE;
     }
 
     /** Returns the bearer token in the header, or null if there is none. */
@@ -106,7 +106,7 @@ public final class AccessControl {
      * @param right the client's right
      */
     @Nullable
-    ApiResponse objection(String method, String target, @Nullable String authorization, Right right) {
+    ApiResponse objection(String method, String target, @Nullable String authorization, AccessLevel right) {
         ApiResponse denial = denial(needed(method, target), right);
         return denial == null || denial.status() == 403 || token(authorization) == null
                 ? denial
@@ -115,29 +115,29 @@ public final class AccessControl {
     }
 
     /** Returns a 401 or 403 response if {@code right} is lower than {@code needed}, and null otherwise. */
-    static @Nullable ApiResponse denial(Right needed, Right right) {
+    static @Nullable ApiResponse denial(AccessLevel needed, AccessLevel right) {
         if (right.compareTo(needed) >= 0) {
             return null;
         }
-        return right == Right.USE
+        return right == AccessLevel.USE
                 ? ApiResponse.line(403, "this request requires an administrator's token or certificate")
                 : ApiResponse.line(401, "a token is required: Authorization: Bearer TOKEN")
                         .with("WWW-Authenticate", CHALLENGE);
     }
 
-    private Right needed(String method, String target) {
+    private AccessLevel needed(String method, String target) {
         String path = target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
         boolean isGet = method.equals("GET") || method.equals("HEAD");
         if (isGet
                 && (path.equals(OperationsApi.HEALTH)
                         || path.equals(OperationsApi.READY)
                         || (path.equals(OperationsApi.METRICS) && isLoopback))) {
-            return Right.NOTHING;
+            return AccessLevel.NOTHING;
         } else if (path.startsWith(V1Api.V1)) {
             boolean isAdministration = path.equals(V1Api.SNAPSHOT) || path.startsWith(MEMBERS);
-            return isAdministration ? Right.ADMINISTER : Right.USE;
+            return isAdministration ? AccessLevel.ADMINISTER : AccessLevel.USE;
         }
         // Outside /v1/, every method except GET, HEAD and PUT is treated as a membership change.
-        return isGet || method.equals("PUT") ? Right.USE : Right.ADMINISTER;
+        return isGet || method.equals("PUT") ? AccessLevel.USE : AccessLevel.ADMINISTER;
     }
 }

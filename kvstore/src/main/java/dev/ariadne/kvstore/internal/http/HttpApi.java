@@ -7,7 +7,7 @@ import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Operation;
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.log.Bytes;
@@ -105,7 +105,7 @@ public final class HttpApi {
     }
 
     /** Handles a request from a client that never disconnects. */
-    CompletableFuture<ApiResponse> answer(String method, String target, Bytes body, Right right) {
+    CompletableFuture<ApiResponse> answer(String method, String target, Bytes body, AccessLevel right) {
         return answer(method, target, body, right, new CompletableFuture<>());
     }
 
@@ -117,7 +117,7 @@ public final class HttpApi {
      * @param gone completes when the client disconnects
      */
     CompletableFuture<ApiResponse> answer(
-            String method, String target, Bytes body, Right right, CompletableFuture<Void> gone) {
+            String method, String target, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
         String path = target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
         long start = System.nanoTime();
         CompletableFuture<ApiResponse> answer;
@@ -152,7 +152,7 @@ public final class HttpApi {
     }
 
     private CompletableFuture<ApiResponse> dispatch(
-            String method, String path, String target, Bytes body, Right right, CompletableFuture<Void> gone) {
+            String method, String path, String target, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
         if (path.startsWith(V1Api.V1)) {
             return v1.answer(method, path, target.substring(path.length()), body, right, gone);
         } else if (OperationsApi.has(path)) {

@@ -1,6 +1,6 @@
 package dev.ariadne.kvstore.internal.http;
 
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
 import io.netty.buffer.ByteBuf;
@@ -38,7 +38,8 @@ final class RequestReader {
      *
      * @param takesChunks whether the client supports chunked responses. If not, its connection is not kept alive.
      */
-    record Request(String method, String target, Bytes body, Right right, boolean keepAlive, boolean takesChunks) {}
+    record Request(
+            String method, String target, Bytes body, AccessLevel right, boolean keepAlive, boolean takesChunks) {}
 
     /** The result of reading one piece: a complete request, an error response, or neither if more input is needed. */
     record Step(@Nullable Request request, @Nullable ApiResponse objection) {
@@ -67,7 +68,7 @@ final class RequestReader {
     private String target = "";
 
     /** The right of the client that sent {@link #head}. */
-    private Right right = Right.NOTHING;
+    private AccessLevel right = AccessLevel.NOTHING;
 
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 

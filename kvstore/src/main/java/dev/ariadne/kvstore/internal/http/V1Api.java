@@ -16,7 +16,7 @@ import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.Result;
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
@@ -90,7 +90,7 @@ public final class V1Api {
      * @param gone completes when the client disconnects
      */
     CompletableFuture<ApiResponse> answer(
-            String method, String path, String query, Bytes body, Right right, CompletableFuture<Void> gone) {
+            String method, String path, String query, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
         if (path.startsWith(KV + "/")) {
             return answerKv(method, path.substring(KV.length() + 1), query, body);
         } else if (path.startsWith(MEMBERS + "/")) {
@@ -233,12 +233,14 @@ public final class V1Api {
                                 .with("Retry-After", "1")));
     }
 
-    private CompletableFuture<ApiResponse> rpc(String query, Bytes body, Right right, CompletableFuture<Void> gone) {
+    private CompletableFuture<ApiResponse> rpc(
+            String query, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
         Query.none(query);
         try {
             KvRequest request = KvCodec.decodeRequest(body);
-            ApiResponse denial =
-                    request.body() instanceof Administration ? AccessControl.denial(Right.ADMINISTER, right) : null;
+            ApiResponse denial = request.body() instanceof Administration
+                    ? AccessControl.denial(AccessLevel.ADMINISTER, right)
+                    : null;
             if (denial != null) {
                 return denial.atOnce();
             }

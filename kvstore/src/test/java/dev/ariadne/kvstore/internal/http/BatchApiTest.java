@@ -14,7 +14,7 @@ import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
@@ -75,7 +75,9 @@ class BatchApiTest implements EmptyBackend {
     }
 
     private ApiResponse post(Bytes batch) {
-        return new HttpApi(this).answer("POST", "/v1/batch", batch, Right.USE).join();
+        return new HttpApi(this)
+                .answer("POST", "/v1/batch", batch, AccessLevel.USE)
+                .join();
     }
 
     private static Bytes batch(List<KvRequest.Body> bodies) {

@@ -25,7 +25,7 @@ import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.core.HardState;
@@ -185,7 +185,7 @@ class HttpApiTest implements EmptyBackend {
     @Test
     void rpc_decodes_a_request_and_encodes_its_reply() throws CodecException {
         KvRequest request = new KvRequest(new RequestId(1, 2), new Get(Bytes.EMPTY));
-        ApiResponse answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), Right.ADMINISTER)
+        ApiResponse answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), AccessLevel.ADMINISTER)
                 .join();
         assertThat(KvCodec.decodeReply(answer.body())).isEqualTo(new KvReply.Unknown(request.id()));
     }
@@ -404,7 +404,7 @@ class HttpApiTest implements EmptyBackend {
 
     @Test
     void invalid_membership_changes_are_rejected_locally() {
-        assertThat(text(api.answer("POST", "/4", Bytes.utf8("127.0.0.1:9022"), Right.ADMINISTER)
+        assertThat(text(api.answer("POST", "/4", Bytes.utf8("127.0.0.1:9022"), AccessLevel.ADMINISTER)
                         .join()))
                 .isEqualTo("409 node 2 already has the address 127.0.0.1:9022\n");
         String notFound = "404 {\"error\":\"not-found\",\"message\":\"node 4 is not a member\"}";
@@ -438,7 +438,7 @@ class HttpApiTest implements EmptyBackend {
 
     private void changes(String method, String target, String body, Kind kind, long id, String address) {
         asked = null;
-        assertThat(text(api.answer(method, target, Bytes.utf8(body), Right.ADMINISTER)
+        assertThat(text(api.answer(method, target, Bytes.utf8(body), AccessLevel.ADMINISTER)
                         .join()))
                 .isEqualTo("204 ");
         NodeId node = NodeId.of(id);
@@ -466,7 +466,8 @@ class HttpApiTest implements EmptyBackend {
 
     private ApiResponse ask(String method, String target) {
         asked = null;
-        return api.answer(method, target, Bytes.utf8("body"), Right.ADMINISTER).join();
+        return api.answer(method, target, Bytes.utf8("body"), AccessLevel.ADMINISTER)
+                .join();
     }
 
     private static String text(ApiResponse answer) {

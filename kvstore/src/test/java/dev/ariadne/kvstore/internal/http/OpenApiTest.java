@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.Operation;
-import dev.ariadne.kvstore.internal.http.AccessControl.Right;
+import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.log.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,8 +58,8 @@ class OpenApiTest implements EmptyBackend {
         assertThat(described).hasSizeGreaterThanOrEqualTo(10);
         described.forEach((path, methods) -> {
             for (String method : new String[] {"GET", "PUT", "POST", "DELETE", "PATCH"}) {
-                ApiResponse answer =
-                        api.answer(method, path, Bytes.EMPTY, Right.ADMINISTER).join();
+                ApiResponse answer = api.answer(method, path, Bytes.EMPTY, AccessLevel.ADMINISTER)
+                        .join();
                 assertThat(answer.status() != 405).as(method + " " + path).isEqualTo(methods.containsKey(method));
                 if (answer.status() == 405) {
                     assertThat(answer.headers().get("Allow").split(", "))
@@ -80,7 +80,7 @@ class OpenApiTest implements EmptyBackend {
         described.keySet().removeIf(path -> !path.startsWith("/v1/")); // the monitoring routes ignore parameters
         described.forEach((path, methods) -> methods.forEach((method, parameters) -> {
             for (String name : all) {
-                ApiResponse answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, Right.ADMINISTER)
+                ApiResponse answer = api.answer(method, path + "?" + name + "=1", Bytes.EMPTY, AccessLevel.ADMINISTER)
                         .join();
                 boolean isUnknown = answer.body().toUtf8().contains("unknown parameter");
                 assertThat(isUnknown).as(method + " " + path + "?" + name).isEqualTo(!parameters.contains(name));

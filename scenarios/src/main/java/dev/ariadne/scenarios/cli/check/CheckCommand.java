@@ -18,7 +18,7 @@ import dev.ariadne.checker.model.Partition;
 import dev.ariadne.checker.report.Report;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Engine;
-import dev.ariadne.checker.search.FirstState;
+import dev.ariadne.checker.search.InitialStateChooser;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
@@ -358,7 +358,7 @@ public class CheckCommand implements Callable<Integer> {
                     return refuse(name + NOTHING);
                 }
                 if (given instanceof AnyFirst<?> any) {
-                    model = FirstState.chosen(any, history, limits(any.partitions(history)));
+                    model = InitialStateChooser.chosen(any, history, limits(any.partitions(history)));
                 }
                 verdicts = verdicts(model.partitions(history), engines, progress);
             }

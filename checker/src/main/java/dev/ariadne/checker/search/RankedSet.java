@@ -4,7 +4,7 @@ package dev.ariadne.checker.search;
  * A set of event numbers that can count its members before any event. It uses one bit per event in its range, and
  * avoids data-dependent branches, which would dominate the cost.
  */
-final class Ranks {
+final class RankedSet {
     /** The bit set is worth its memory if the range has at most this many events per marked one. */
     private static final int SPARSE = 256;
 
@@ -19,7 +19,7 @@ final class Ranks {
     private final int[] ranks;
 
     /** Creates an empty set for the events from {@code first} to {@code last}. */
-    Ranks(int first, int last) {
+    RankedSet(int first, int last) {
         this.first = first;
         this.last = last;
         // One extra word holds the rank of events after the last.

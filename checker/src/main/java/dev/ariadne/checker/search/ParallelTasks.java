@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs independent tasks in parallel and returns their results in order. */
-final class Jobs {
-    private Jobs() {}
+final class ParallelTasks {
+    private ParallelTasks() {}
 
     /**
      * Returns the tasks' results. If any fail, throws the exception of the first one in the list.

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Frames with correct checksums that the log never writes, but that a bug or another version could leave behind. */
-class ReplayTest {
+class LogReplayTest {
     private static final HardState STATE = new HardState(3, NodeId.of(1), 1);
 
     private final MemoryDisk disk = StorageScript.formatted();

@@ -8,13 +8,13 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /** Parses timestamps: integers in any unit, fractional seconds or milliseconds, or a date and time. */
-final class Times {
+final class Timestamps {
     private static final double NANOS = 1e9;
 
     /** A time since 1970 is below this value in seconds, and above it in milliseconds. */
     private static final double SECONDS_MAX = 9e9;
 
-    private Times() {}
+    private Timestamps() {}
 
     /** Returns a number that orders the timestamp within its file, or null if the value is not a timestamp. */
     static @Nullable Long of(@Nullable Object time) {

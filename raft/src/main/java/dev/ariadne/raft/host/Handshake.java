@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  * @param clientPort the sender's port for clients, on the host of its peer address; 0 if it serves no clients
  * @param leads whether the sender is currently the leader
  */
-record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean leads) {
+record Handshake(Identity from, NodeId to, int peerPort, int clientPort, boolean leads) {
     static final int BYTES = Integer.BYTES + 4 * Long.BYTES + 4 * Integer.BYTES;
 
     private static final int MAGIC = 'A' << 24 | 'H' << 16;
@@ -34,7 +34,7 @@ record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean lea
         return out.int32(crc(out.array())).toByteArray();
     }
 
-    static Hello decode(byte[] bytes) throws CodecException {
+    static Handshake decode(byte[] bytes) throws CodecException {
         ByteReader in = new ByteReader(bytes);
         int opening = in.int32("hello");
         if ((opening & 0xffff0000) != MAGIC) {
@@ -54,11 +54,11 @@ record Hello(Identity from, NodeId to, int peerPort, int clientPort, boolean lea
             throw new CodecException("the handshake does not match its checksum");
         }
         in.end();
-        return new Hello(new Identity(clusterId, from, incarnation), to, peerPort, clientPort, leads);
+        return new Handshake(new Identity(clusterId, from, incarnation), to, peerPort, clientPort, leads);
     }
 
     /** Creates the handshake of a node that is not the leader. */
-    Hello(Identity from, NodeId to, int peerPort, int clientPort) {
+    Handshake(Identity from, NodeId to, int peerPort, int clientPort) {
         this(from, to, peerPort, clientPort, false);
     }
 

@@ -5,7 +5,7 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /** Maps each read to the write that it returned. */
-final class Writers {
+final class WriterIndex {
     /** The result of {@link #of} for a read of the initial state. */
     static final int INITIAL = -1;
 
@@ -29,7 +29,7 @@ final class Writers {
     /** The write that each read returned. */
     private final int[] writes;
 
-    Writers(TransactionHistory history) {
+    WriterIndex(TransactionHistory history) {
         this.history = history;
         int keys = history.keyCount();
         int[] counts = new int[keys];

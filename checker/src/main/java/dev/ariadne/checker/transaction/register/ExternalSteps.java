@@ -7,14 +7,14 @@ import java.util.Arrays;
  * Identifies the steps of a transaction that interact with others: its last write of each key, and its reads before its
  * first write of that key.
  */
-final class External {
+final class ExternalSteps {
     /** Whether each step is its transaction's last write to the key. */
     private final boolean[] lastWrite;
 
     /** Whether each read precedes all of its transaction's writes to the key. */
     private final boolean[] outerRead;
 
-    External(TransactionHistory history) {
+    ExternalSteps(TransactionHistory history) {
         lastWrite = new boolean[history.steps()];
         outerRead = new boolean[history.steps()];
         int[] written = new int[history.keyCount()]; // per key: the last write so far, plus 1

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * Measures one object's time in completions. The time of any event is the number of completions before it, so
  * completion {@code k} precedes an invocation exactly if {@code k} is less than the invocation's time.
  */
-final class Completions {
+final class CompletionClock {
     /** The numbers of the successful operations, in order of completion. */
     private final int[] order;
 
     /** For each operation, the number of completions before its invocation. */
     private final int[] before;
 
-    private Completions(int[] order, int[] before) {
+    private CompletionClock(int[] order, int[] before) {
         this.order = order;
         this.before = before;
     }
@@ -23,7 +23,7 @@ final class Completions {
      * Orders operations that are numbered by invocation. {@code completed} is {@code Integer.MAX_VALUE} for operations
      * without a response. Returns null if two complete at the same event, which happens only in a hand-made history.
      */
-    static @Nullable Completions of(int[] invoked, int[] completed) {
+    static @Nullable CompletionClock of(int[] invoked, int[] completed) {
         int first = invoked.length == 0 ? 0 : invoked[0];
         int last = first - 1;
         int count = 0;
@@ -33,12 +33,12 @@ final class Completions {
                 count++;
             }
         }
-        return Ranks.fit(first, last, count)
-                ? ranked(invoked, completed, new Ranks(first, last), count)
+        return RankedSet.fit(first, last, count)
+                ? ranked(invoked, completed, new RankedSet(first, last), count)
                 : sorted(invoked, completed, count);
     }
 
-    private static @Nullable Completions ranked(int[] invoked, int[] completed, Ranks ranks, int count) {
+    private static @Nullable CompletionClock ranked(int[] invoked, int[] completed, RankedSet ranks, int count) {
         for (int event : completed) {
             if (event != Integer.MAX_VALUE) {
                 ranks.mark(event);
@@ -55,10 +55,10 @@ final class Completions {
                 order[ranks.before(completed[number])] = number;
             }
         }
-        return new Completions(order, before);
+        return new CompletionClock(order, before);
     }
 
-    private static @Nullable Completions sorted(int[] invoked, int[] completed, int count) {
+    private static @Nullable CompletionClock sorted(int[] invoked, int[] completed, int count) {
         long[] keys = new long[count];
         int k = 0;
         for (int number = 0; number < completed.length; number++) {
@@ -82,7 +82,7 @@ final class Completions {
             }
             before[number] = k;
         }
-        return new Completions(order, before);
+        return new CompletionClock(order, before);
     }
 
     int size() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the chosen initial state allows an order whenever any initial state does. */
-class FirstStateTest {
+class InitialStateChooserTest {
     /** An object's possible requests, responses and initial states. */
     @SuppressWarnings("ImmutableEnumChecker") // all lists are made by List.of
     private enum Kind {
@@ -68,7 +68,7 @@ class FirstStateTest {
             boolean expected =
                     kind.firsts().stream().anyMatch(model -> new BruteForce(model, history).isLinearizable());
             AnyFirst<?> any = (AnyFirst<?>) Models.ofUnknownFirst(kind.model, Models.options(kind.model));
-            Model<?> chosen = FirstState.chosen(any, history, Limits.steps(100_000));
+            Model<?> chosen = InitialStateChooser.chosen(any, history, Limits.steps(100_000));
             assertThat(LinearizabilityChecker.check(new AutoEngine(), chosen, history, Limits.steps(100_000))
                             .isLinearizable())
                     .as("seed %d: %s", seed, history)
@@ -104,7 +104,7 @@ class FirstStateTest {
         recorder.complete(recorder.invoke(0, null, "read", null, 0), Outcome.OK, Set.of(1L), 0);
         recorder.complete(recorder.invoke(0, null, "remove", 1L, 0), Outcome.OK, null, 0);
         AnyFirst<?> any = (AnyFirst<?>) Models.ofUnknownFirst("set", Models.options("set"));
-        assertThatThrownBy(() -> FirstState.chosen(any, recorder.history(), Limits.steps(100)))
+        assertThatThrownBy(() -> InitialStateChooser.chosen(any, recorder.history(), Limits.steps(100)))
                 .hasMessageContaining("--initial '#{1 2}'");
     }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /** Looks up the written piece that starts at a given offset in a string. */
-final class Pieces {
+final class PieceIndex {
     static final int NONE = -1;
 
     /** The pieces by number. An empty piece is never matched. */
@@ -13,7 +13,7 @@ final class Pieces {
     /** The piece numbers in lexicographic order. */
     private final int[] sorted;
 
-    Pieces(String[] pieces) {
+    PieceIndex(String[] pieces) {
         this.pieces = pieces;
         Integer[] numbers = new Integer[pieces.length];
         Arrays.setAll(numbers, number -> number);

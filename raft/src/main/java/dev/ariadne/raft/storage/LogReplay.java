@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reconstructs the log and the hard state by reading the segments in order. It never writes. */
-final class Replay {
+final class LogReplay {
     /** The unit that a disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
 
@@ -42,9 +42,9 @@ final class Replay {
      * checks that the snapshot covers the gap. If it does, the gap comes from a compaction in which only some deletions
      * became durable.
      */
-    static Replay of(Disk disk, List<String> files) throws IOException {
+    static LogReplay of(Disk disk, List<String> files) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
-        Replay replay = new Replay(disk, sequences.get(0), sequences.size() == 1);
+        LogReplay replay = new LogReplay(disk, sequences.get(0), sequences.size() == 1);
         replay.readFrom(disk, sequences, 1);
         return replay;
     }
@@ -102,7 +102,7 @@ final class Replay {
         }
     }
 
-    private Replay(Disk disk, long sequence, boolean isLast) throws IOException {
+    private LogReplay(Disk disk, long sequence, boolean isLast) throws IOException {
         String name = FileNames.segment(sequence);
         byte[] bytes = WholeFile.read(disk, name);
         SegmentHeader first = readHeader(name, sequence, bytes);

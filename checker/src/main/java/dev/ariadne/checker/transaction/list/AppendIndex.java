@@ -4,7 +4,7 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /** A hash index of append steps by key and element. Each key has its own region of one table, for memory locality. */
-final class Appends {
+final class AppendIndex {
     private static final int NONE = -1;
 
     private final TransactionHistory history;
@@ -15,7 +15,7 @@ final class Appends {
     /** Each slot holds a step plus 1, or 0 if it is free. */
     private final int[] slots;
 
-    Appends(TransactionHistory history) {
+    AppendIndex(TransactionHistory history) {
         this.history = history;
         int keys = history.keyCount();
         int[] counts = new int[keys];

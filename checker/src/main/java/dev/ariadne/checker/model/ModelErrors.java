@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the exceptions with which models reject unsupported or malformed operations. */
-final class Malformed {
-    private Malformed() {}
+final class ModelErrors {
+    private ModelErrors() {}
 
     static IllegalArgumentException unknown(Operation operation, String known) {
         return new IllegalArgumentException(at(operation) + ": no function " + function(operation)

@@ -16,13 +16,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the states that an object may have had when recording began. */
-final class FirstStates {
+final class InitialStates {
     /** Represents any value that no operation observed. */
     private static final Cell UNSEEN = new Cell(new Symbol("unknown"));
 
     private static final int SUMS_MAX = 1_000;
 
-    private FirstStates() {}
+    private InitialStates() {}
 
     /**
      * Returns the candidate initial values of a cell. Only operations invoked before the first write completed can

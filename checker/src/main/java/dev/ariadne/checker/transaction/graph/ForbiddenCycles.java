@@ -7,7 +7,7 @@ import dev.ariadne.checker.transaction.history.Ints;
  * restricts which edges may follow each other, so each transaction has two copies: a free one for paths that may
  * continue with an antidependency, and a bound one for paths that may not.
  */
-enum Layers {
+enum ForbiddenCycles {
     /** Cycles of ww edges. */
     READ_UNCOMMITTED,
     /** Cycles of ww and wr edges. */

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Events are ordered by ranks if they are dense, and by sorting if they are sparse in a long history. */
-class RanksTest {
+class RankedSetTest {
     private static final int NEVER = Integer.MAX_VALUE;
 
     @Test
@@ -22,7 +22,7 @@ class RanksTest {
         for (int span : new int[] {0, 1, 63, 64, 65, 128, 1_000}) {
             int first = random.nextInt(100);
             TreeSet<Integer> marked = new TreeSet<>();
-            Ranks ranks = new Ranks(first, first + span - 1);
+            RankedSet ranks = new RankedSet(first, first + span - 1);
             for (int i = 0; i < span; i++) {
                 int event = first + random.nextInt(span);
                 marked.add(event);
@@ -37,9 +37,9 @@ class RanksTest {
 
     @Test
     void ranks_are_not_used_for_sparse_events() {
-        assertThat(Ranks.fit(1_000, 1_255, 1)).isTrue();
-        assertThat(Ranks.fit(1_000, 1_256, 1)).isFalse();
-        assertThat(Ranks.fit(0, Integer.MAX_VALUE - 1, 1_000_000)).isFalse();
+        assertThat(RankedSet.fit(1_000, 1_255, 1)).isTrue();
+        assertThat(RankedSet.fit(1_000, 1_256, 1)).isFalse();
+        assertThat(RankedSet.fit(0, Integer.MAX_VALUE - 1, 1_000_000)).isFalse();
     }
 
     @Test
@@ -52,8 +52,8 @@ class RanksTest {
             assertThat(stretched.invoked).isEqualTo(columns.invoked);
             assertThat(stretched.completed).isEqualTo(columns.completed);
 
-            Completions completions = completions(dense);
-            Completions sorted = completions(operations(seed, 100_000));
+            CompletionClock completions = completions(dense);
+            CompletionClock sorted = completions(operations(seed, 100_000));
             assertThat(sorted.size()).isEqualTo(completions.size());
             for (int k = 0; k < completions.size(); k++) {
                 assertThat(sorted.operation(k)).isEqualTo(completions.operation(k));
@@ -69,15 +69,15 @@ class RanksTest {
     void two_completions_at_one_event_are_ordered_or_rejected() {
         List<Operation> operations = List.of(operation(0, 2), operation(1, 2));
         assertThat(new Columns(operations).events).isEqualTo(new int[] {0, 1, ~1, ~0});
-        assertThat(Completions.of(new int[] {0, 1}, new int[] {2, 2})).isNull();
-        assertThat(Completions.of(new int[] {0, 100_000}, new int[] {200_000, 200_000}))
+        assertThat(CompletionClock.of(new int[] {0, 1}, new int[] {2, 2})).isNull();
+        assertThat(CompletionClock.of(new int[] {0, 100_000}, new int[] {200_000, 200_000}))
                 .isNull();
     }
 
-    private static Completions completions(List<Operation> operations) {
+    private static CompletionClock completions(List<Operation> operations) {
         int[] invoked =
                 operations.stream().mapToInt(each -> each.invoked().event()).toArray();
-        return Completions.of(
+        return CompletionClock.of(
                 invoked, operations.stream().mapToInt(Operation::deadline).toArray());
     }
 
