@@ -82,8 +82,8 @@ public final class EdnParser {
     }
 
     /**
-     * Consumes the bracket that closes {@code open}, which is at position {@code opened}. Call it after
-     * {@link #hasNext} returns false.
+     * Consumes the closing bracket that matches {@code open}, the opening bracket at position {@code opened}. Call it
+     * after {@link #hasNext} returns false.
      */
     public void leave(char open, long opened) {
         int c = text.peek();
@@ -238,7 +238,10 @@ public final class EdnParser {
         };
     }
 
-    /** Parses a namespaced map. Keys without a namespace get the map's, and the namespace {@code _} means none. */
+    /**
+     * Parses a namespaced map. A key without a namespace gets the map's namespace. A key with the namespace {@code _}
+     * gets no namespace.
+     */
     private Map<@Nullable Object, @Nullable Object> namespaced(String namespace, long start) {
         if (!KEYWORD.matcher(namespace).matches() || text.peek() != '{') {
             throw error(start, "'#:" + printable(namespace) + "' is not followed by a map");

@@ -91,7 +91,7 @@ public final class TextSource {
     /** Returns up to one buffer of upcoming text without consuming it. */
     public String beginning() {
         while (limit - at < AHEAD_MAX && fill()) {
-            // The condition does the reading.
+            // The loop's condition reads the input, so the body is empty.
         }
         return new String(buffer, at, Math.min(limit - at, AHEAD_MAX));
     }
@@ -167,7 +167,8 @@ public final class TextSource {
     }
 
     /**
-     * Returns the deduplicated text since the mark, without {@code first} leading and {@code last} trailing characters.
+     * Returns the text since the mark as a shared string, without its {@code first} leading and {@code last} trailing
+     * characters.
      */
     String word(ValueCache recent, int first, int last) {
         return recent.string(buffer, mark + first, at - last);

@@ -55,7 +55,7 @@ public final class JepsenReader {
     private long lastIndex = -1;
     private boolean anyInvoked;
 
-    /** Whether some operation reveals its key only in its completion. */
+    /** Whether some operation has its key only in its completion event, and not in its invocation. */
     private boolean late;
 
     private JepsenReader(TextSource text, boolean keyed, boolean byTime) {

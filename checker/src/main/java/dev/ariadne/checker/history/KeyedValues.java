@@ -19,9 +19,10 @@ public final class KeyedValues {
     }
 
     /**
-     * Returns whether the values are evidently pairs of key and value. All of them must be pairs, and some operation must make no
-     * sense on a single object: a read invoked with {@code [key nil]}, a transaction {@code [key steps]}, or a compare-and-set {@code
-     * [key [from to]]} whose key is not a value that a register of pairs could hold.
+     * Returns whether the values are evidently pairs of key and value. That requires all values to be pairs, and at
+     * least one operation that would make no sense on a single object. Such an operation is a read invoked with {@code
+     * [key nil]}, a transaction {@code [key steps]}, or a compare-and-set {@code [key [from to]]} whose key is not a
+     * value that a register of pairs could hold.
      *
      * @param initial the object's initial value, or null
      */

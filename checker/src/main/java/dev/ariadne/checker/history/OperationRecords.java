@@ -40,7 +40,10 @@ final class OperationRecords {
 
     private final EventSource source;
 
-    /** The last return time in each lane of each client. A client has one lane per concurrent operation. */
+    /**
+     * For each client, the last return time in each of its lanes. A lane is a sequence of operations that do not
+     * overlap.
+     */
     private final Map<Object, List<Long>> lanes = new LinkedHashMap<>();
 
     private OperationRecords(EventSource source) {
@@ -171,7 +174,7 @@ final class OperationRecords {
         return "ok";
     }
 
-    /** Returns the client, or a numbered variant of its name if the client is busy. */
+    /** Returns the client's name, with a number appended if an earlier operation of that client is still running. */
     private Object lane(@Nullable Object client, long begin, long end) {
         Object base = client == null ? "client" : client;
         List<Long> ends = lanes.computeIfAbsent(base, unused -> new ArrayList<>());

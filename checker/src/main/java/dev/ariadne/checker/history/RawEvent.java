@@ -37,7 +37,7 @@ final class RawEvent {
 
     private boolean keepsOthers;
 
-    /** One bit for each field that has been set. */
+    /** A bit mask with one bit for each field that has been set. */
     private int set;
 
     /** Starts collecting all fields, including unknown ones, in {@link #others}. */

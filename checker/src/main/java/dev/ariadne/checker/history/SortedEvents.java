@@ -74,7 +74,7 @@ final class SortedEvents implements EventSource {
 
     /** Orders events that have the same time. */
     private static final class Ties {
-        /** The events of one process at the current time. */
+        /** The events of one process that have the timestamp that is being sorted. */
         private static final class Turn {
             final Deque<RawEvent> invocations = new ArrayDeque<>();
             final Deque<RawEvent> completions = new ArrayDeque<>();

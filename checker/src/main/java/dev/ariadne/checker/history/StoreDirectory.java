@@ -10,7 +10,7 @@ final class StoreDirectory {
     private static final List<String> HISTORIES =
             List.of("history.edn", "history.edn.gz", "history.jsonl", "history.json", "history.txt");
 
-    /** The directory itself, and Jepsen's links to the most recent test. */
+    /** The places to look for a history: the directory itself, and Jepsen's links to the most recent test. */
     private static final List<String> TESTS = List.of(".", "latest", "current");
 
     private StoreDirectory() {}

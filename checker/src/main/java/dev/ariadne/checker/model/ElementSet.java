@@ -97,8 +97,8 @@ final class ElementSet implements SetModel<PersistentMap> {
     }
 
     /**
-     * Returns whether the output is consistent with {@code change}. Jepsen's clients echo the input, which is
-     * consistent with both.
+     * Returns whether the output agrees with {@code change}, which says whether the set changed. Jepsen's clients only
+     * echo the input, and that output agrees with either answer.
      */
     private static boolean saw(Operation operation, boolean change) {
         boolean told = operation.output() instanceof Boolean
@@ -149,7 +149,7 @@ final class ElementSet implements SetModel<PersistentMap> {
         return SetModel.super.explain(elements, operation);
     }
 
-    /** Projects this set onto some of its elements. */
+    /** Views the set as if it had only some of its elements, which makes a violation easier to explain. */
     private final class Members implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

@@ -80,7 +80,7 @@ final class JoinedKeys implements Model<PersistentMap> {
         return exact && all ? state : null;
     }
 
-    /** Projects the store onto some of its keys. */
+    /** Views the store as if it had only some of its keys, which makes a violation easier to explain. */
     private final class Keys implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions a history that contains range reads. A range joins those of its keys that some other operation names; all
- * other keys are always empty. Joined keys are adjacent in sorted order, so one pass over the sorted keys finds the
- * partitions.
+ * Partitions a history that contains range reads. All keys within a range must be checked together. Only keys that
+ * occur in some other operation count, because the rest are always empty. Joined keys are adjacent in sorted order, so
+ * one pass over the sorted keys finds the partitions.
  */
 final class KeyJoin {
     private final KeyValue model;
     private final List<Operation> operations;
 
-    /** Maps every key that a range could contain to its run. */
+    /** Maps every key that a range could contain to the group of adjacent keys with which it is checked. */
     private final NavigableMap<Object, Run> runs = new TreeMap<>(KeyRange.ORDER);
 
     /** Adjacent keys that are checked together. {@code joined} is true if a range reads them. */
@@ -38,7 +38,9 @@ final class KeyJoin {
         join();
     }
 
-    /** Assigns each key to a run. A key shares the previous key's run if some range contains both. */
+    /**
+     * Assigns each key to a group of adjacent keys. A key joins the previous key's group if some range contains both.
+     */
     private void join() {
         Map<Object, Integer> begin = new LinkedHashMap<>();
         Map<Object, Integer> end = new LinkedHashMap<>();
@@ -85,8 +87,8 @@ final class KeyJoin {
     }
 
     /**
-     * Returns the operation's partition: a run of joined keys, a single key, or a range that contains no key of the
-     * history.
+     * Returns the operation's partition: a group of keys that range reads connect, a single key, or a range that
+     * contains no key of the history.
      */
     private @Nullable Object part(Operation operation) {
         Object key = operation.key();

@@ -58,8 +58,8 @@ public interface Model<S> {
     }
 
     /**
-     * Returns projections of the object onto some of its elements, or null (the default) if there are none. They are
-     * valid only for the given operations.
+     * Returns a way to restrict the object to some of its elements, which lets reports explain violations of large
+     * objects. The default is null, for objects without elements. The result is valid only for the given operations.
      */
     default @Nullable Views<S> views(Collection<Operation> operations) {
         return null;

@@ -12,7 +12,8 @@ import java.util.List;
  */
 public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
     /**
-     * The meaning of a compare-and-set whose outcome is {@code FAIL}. One that returned false is always an observation.
+     * The meaning of a compare-and-set whose outcome is {@code FAIL}. A compare-and-set that returned false always
+     * counts as having seen a different value.
      */
     public enum FailedCas {
         /** The operation did not run. */
@@ -35,7 +36,7 @@ public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
     /** The interpretation for a store that responds with "not found". */
     public static final ModelOptions STORE = new ModelOptions(FailedCas.IGNORE, NilRead.ABSENT);
 
-    /** Converts each failed compare-and-set into one that returned false, if these options ask for it. */
+    /** Converts each failed compare-and-set into one that returned false, if the option is {@code OBSERVE}. */
     List<Operation> observed(List<Operation> operations) {
         if (failedCas == FailedCas.IGNORE) {
             return operations;

@@ -95,7 +95,7 @@ final class MultiRegister implements Model<PersistentMap> {
         return read == null ? options.nilRead() == NilRead.UNKNOWN || value == null : read.equals(value);
     }
 
-    /** Projects the object onto some of its registers. */
+    /** Views the object as if it had only some of its registers, which makes a violation easier to explain. */
     private final class Registers implements Views<PersistentMap> {
         @Override
         public Collection<?> elements(Operation operation) {

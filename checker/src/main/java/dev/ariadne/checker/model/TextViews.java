@@ -30,8 +30,8 @@ final class TextViews implements Views<String> {
     private final Set<Integer> lengths = new TreeSet<>();
 
     /**
-     * Whether omitted pieces leave a marker. Without puts they do not, so the projection is append-only and easier to
-     * check.
+     * Whether omitted pieces leave a marker. A history without puts needs no marker, so its projection is append-only
+     * and easier to check.
      */
     private final boolean showsOthers;
 
@@ -136,7 +136,7 @@ final class TextViews implements Views<String> {
         return made.computeIfAbsent(text, this::read);
     }
 
-    /** Decomposes a string into pieces. Strings that are prefixes of each other share one row. */
+    /** Decomposes a string into pieces. If one string is a prefix of another, both share one {@link Row}. */
     private Decomposition read(String text) {
         String first = String.valueOf(pieceAt(text, 0));
         Row row = rows.get(first);
@@ -151,7 +151,7 @@ final class TextViews implements Views<String> {
         }
         Row alone = new Row();
         String rest = text.substring(extend(alone, text));
-        alone.add(rest.contains(OTHERS) ? OTHERS + rest : rest); // no real string has this form
+        alone.add(rest.contains(OTHERS) ? OTHERS + rest : rest); // add a marker that cannot occur in a real string
         return new Decomposition(alone, alone.pieces.size());
     }
 
@@ -209,7 +209,7 @@ final class TextViews implements Views<String> {
         }
     }
 
-    /** A decomposed string: the first {@code count} pieces of a row. */
+    /** A string that has been split into pieces. It consists of the first {@code count} pieces of a {@link Row}. */
     private record Decomposition(Row row, int count) {
         List<String> pieces() {
             return row.pieces.subList(0, count);

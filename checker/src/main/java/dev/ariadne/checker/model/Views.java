@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Projects an object onto some of its elements, such as set members, registers, keys or pieces of a string. The
- * projection of a valid order must be a valid order for the projected model. If a projection is not linearizable, the
- * whole object therefore is not either.
+ * projection of a valid order must be a valid order for the projected model. A violation in a projection therefore
+ * proves a violation of the whole object.
  */
 public interface Views<S> {
     /** Returns the elements that occur in an operation's input or output. */
@@ -18,8 +18,8 @@ public interface Views<S> {
     Model<S> model(Set<?> elements);
 
     /**
-     * Returns the projected operation, with the same events, or null if nothing remains of it. It may become
-     * indeterminate.
+     * Returns the projected operation, with the same events, or null if nothing remains of it. The projected operation
+     * may be indeterminate even if the original is not.
      */
     @Nullable
     Operation operation(Operation operation, Set<?> elements);

@@ -43,7 +43,10 @@ public record Anomaly(Kind kind, String sentence, List<Operation> named) {
         LOST_UPDATE,
         /** A value was written once, but was observed both before and after a different value. */
         DOUBLE_EFFECT,
-        /** No selection of the other operations can produce the output. Used for models that are not cells. */
+        /**
+         * No selection of the other operations can produce the output. This kind is used for objects that hold more
+         * than a single value.
+         */
         IMPOSSIBLE_ANSWER,
         /** Any other violation. */
         CONTRADICTION;

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Classifies an anomaly of a cell, from the core and the other operations that wrote or observed its values. */
+/**
+ * Classifies an anomaly of a single-value object, such as a register. It looks at the {@link Core} and at the other
+ * operations that wrote or observed the same values.
+ */
 final class CellAnomaly {
-    /** The largest core in which to look for a double effect. */
+    /** The size of the largest core that is examined for a write that took effect twice. */
     private static final int DOUBLE_EFFECT_MAX = 16;
 
     private static final int NAMED_MAX = 5;
@@ -52,7 +55,10 @@ final class CellAnomaly {
         };
     }
 
-    /** Classifies a core that consists only of the failing operation: no write supplied its value in time. */
+    /**
+     * Classifies a violation that consists only of the failing operation, which saw a value that no write could have
+     * supplied in time.
+     */
     private @Nullable Anomaly fromNowhere(Cell seen) {
         List<Operation> leaving = leaving(seen);
         if (model.initial().equals(seen)) {
@@ -93,7 +99,10 @@ final class CellAnomaly {
         return spelling.isEmpty() ? wasThereBefore(seen) : spelling;
     }
 
-    /** Returns a hint to specify the initial value, unless one was specified or had already been overwritten. */
+    /**
+     * Returns a hint that the user should specify the initial value. There is no hint if the user has specified one, or
+     * if a write had already replaced it.
+     */
     private String wasThereBefore(Cell seen) {
         boolean known = !model.initial().equals(Cell.NOTHING) || seen.equals(Cell.NOTHING);
         boolean replaced = all.stream()

@@ -31,8 +31,9 @@ import java.util.Objects;
  * consists of elements, the core therefore refers to a projection onto a few of them ({@link View}). The projection has
  * no valid order, so the whole history has none. Minimality then also refers to the projection.
  *
- * <p><b>Since.</b> If there are still too many states, or the core is large, the operations that completed up to some
- * event near the end are not relaxed. The core then contradicts every state that the object can have had at that event.
+ * <p><b>Long histories.</b> If there are still too many states, or the core is large, the operations that completed up
+ * to some event near the end are not relaxed. The core then contradicts every state that the object can have had at
+ * that event.
  *
  * <p>Relaxing is monotone: a linearizable history stays linearizable. A minimal core can therefore be found cheaply by
  * bisection (Junker's QuickXplain, 2004), where each query is a search with few required operations. The operation that

@@ -18,26 +18,40 @@ import org.jspecify.annotations.Nullable;
  * the verdict, the finder throws.
  */
 final class CoreFinder<S> {
-    /** How many candidates are tried together with the failing operation, singly and in pairs. */
+    /**
+     * The number of candidate operations that are tried, singly and in pairs, as the rest of a core that contains the
+     * failing operation.
+     */
     private static final int ALONE_MAX = 200;
 
     private static final int BY_TWOS_MAX = 24;
 
-    /** Divisors of the budget: for one query, and for all guesses together. */
+    /**
+     * The step budget is divided by these numbers to get the limit for one query, and the limit for all quick guesses
+     * together.
+     */
     private static final int QUESTIONS_MIN = 20;
 
     private static final int GUESSES = 8;
 
-    /** The numbers of final completions to consider if the whole history is too expensive or has only large cores. */
+    /**
+     * The window sizes to try, in completions before the failure, if the whole history is too expensive to search or
+     * has only large cores.
+     */
     private static final List<Integer> WINDOWS = List.of(256, 64, 16, 4);
 
     /** The largest core that a reader can easily follow. */
     private static final int SMALL = 8;
 
-    /** Reaching the final window happens only once, so it may cost this multiple of the queries' budget. */
+    /**
+     * The search advances to the start of the final window only once, so that may cost this multiple of the budget for
+     * queries.
+     */
     private static final int STEPS_TO_BEGIN = 6;
 
-    /** The divisor of the budget for creating checkpoints for long queries. */
+    /**
+     * The step budget is divided by this number to get the limit for creating checkpoints, which speed up long queries.
+     */
     private static final int DIVIDING = 2;
 
     private final View<S> view;
@@ -74,8 +88,8 @@ final class CoreFinder<S> {
     }
 
     /**
-     * Returns a small core of the longest possible final window. Falls back to the smallest minimal core, and then to
-     * {@code whole}.
+     * Returns a small core that lies in the longest possible window at the end of the history. If there is none,
+     * returns the smallest minimal core that was found, or else {@code whole}.
      */
     private static <S> Core ofLastPart(View<S> view, long stepBudget, Core whole) {
         Prefix prefix = view.prefix();
@@ -171,8 +185,8 @@ final class CoreFinder<S> {
     }
 
     /**
-     * Returns whether relaxing any one of {@code found} allows a valid order. Relaxing the failing operation always
-     * does.
+     * Returns whether making any one operation of {@code found} optional allows a valid order. The failing operation
+     * need not be tested, because that always holds for it.
      */
     private boolean isMinimal(List<Integer> found) {
         for (int one : found) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The explanation of one object that is not linearizable. */
 record Finding(Core core, Anomaly anomaly, PossibleStates possibleStates, OrderGraph graph, List<Operation> related) {
-    /** The maximum number of suppliers shown with the core. */
+    /** The maximum number of related writes that are shown with the core. */
     private static final int SUPPLIERS_MAX = 2;
 
     Finding {
@@ -39,7 +39,7 @@ record Finding(Core core, Anomaly anomaly, PossibleStates possibleStates, OrderG
 
     /**
      * Returns the operations to show in addition to the core: those that the anomaly's sentence mentions and, for a
-     * cell, the latest writes of values that the core requires.
+     * single-value object, the latest writes of values that the core requires.
      */
     private static List<Operation> related(Model<?> model, Core core, Anomaly anomaly) {
         List<Operation> related = new ArrayList<>(anomaly.named());

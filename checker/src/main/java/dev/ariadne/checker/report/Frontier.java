@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * operations that have been linearized ("taken").
  *
  * <p><em>Needed</em> operations take effect between their invocation and their completion. Optional operations do so or
- * have no effect. No operation is taken until a completion forces it: anything between two completions can equally
- * happen just before the second, and anything that follows the completing operation can wait for the next completion.
- * An optional operation that completes without being taken is dropped, so every order that ends with it is tried first.
+ * have no effect. No operation is linearized until a completion forces it. That loses no orders, because an operation
+ * between two completions can just as well take effect immediately before the second. An optional operation that
+ * completes without being taken is dropped, so every order that ends with it is tried first.
  *
  * <p>A configuration is discarded if another one dominates it, which means that the other has the same state, the same
  * needed operations taken, and fewer optional ones. A needed read-only operation is taken as soon as the model allows
@@ -57,14 +57,18 @@ final class Frontier<S> {
     /** For each slot, an equal indeterminate operation that was invoked earlier and must be taken first, or -1. */
     private final List<Integer> elder = new ArrayList<>();
 
-    /** The slot of the latest indeterminate operation for each request. Such operations never complete. */
+    /**
+     * For each distinct request, the slot of the latest indeterminate operation. Such operations never complete, so
+     * they keep their slots.
+     */
     private final Map<List<@Nullable Object>, Integer> youngest = new LinkedHashMap<>();
 
     private final BitSet needed = new BitSet();
     private final BitSet readOnly = new BitSet();
 
     /**
-     * For each state, the sets of taken slots, none of which dominates another. The map is replaced, never modified.
+     * For each state, the sets of slots whose operations have been linearized. No set dominates another. The map is
+     * replaced, but never modified.
      */
     private Map<S, List<long[]>> configurations = new LinkedHashMap<>();
 
@@ -103,7 +107,7 @@ final class Frontier<S> {
         return steps > stepBudget;
     }
 
-    /** Returns whether no order explains the needed operations. */
+    /** Returns whether the operations that must take effect have no valid order. */
     boolean isEmpty() {
         return configurations.isEmpty();
     }
@@ -184,13 +188,13 @@ final class Frontier<S> {
         open.set(slot, null);
     }
 
-    /** Returns the configurations reached by taking one more open operation. */
+    /** Returns the configurations that result from linearizing one more open operation. */
     private List<Configuration<S>> successors(Configuration<S> from) {
         List<Configuration<S>> successors = new ArrayList<>();
         steps += open.size() / COMPARISONS_PER_STEP;
         for (int slot = 0; slot < open.size(); slot++) {
             if (open.get(slot) == null || from.has(slot) || readOnly.get(slot)) {
-                continue; // a read-only operation was already taken when it became possible
+                continue; // a read-only operation was already linearized when it became possible
             }
             int first = elder.get(slot);
             if (first < 0 || from.has(first)) {
@@ -204,8 +208,8 @@ final class Frontier<S> {
     }
 
     /**
-     * Returns {@code from} with one more operation taken, or null if the model rejects it or it is optional and has no
-     * effect.
+     * Returns {@code from} with one more operation linearized. Returns null if the model rejects the operation, or if
+     * it is optional and has no effect.
      */
     @Nullable
     Configuration<S> take(Configuration<S> from, int slot) {
@@ -220,7 +224,7 @@ final class Frontier<S> {
         return settle(new Configuration<>(next, taken));
     }
 
-    /** Takes every needed read-only operation that the model allows. */
+    /** Linearizes every required read-only operation that the model allows. */
     private Configuration<S> settle(Configuration<S> from) {
         long[] taken = Arrays.copyOf(from.taken, open.size() / Long.SIZE + 1);
         Configuration<S> settled = new Configuration<>(from.state, taken);
@@ -236,7 +240,10 @@ final class Frontier<S> {
         return settled;
     }
 
-    /** Returns up to {@code max} states that the object can be in now, with any of the open operations taken. */
+    /**
+     * Returns up to {@code max} states that the object can be in now, whichever of the open operations have taken
+     * effect.
+     */
     List<S> states(int max) {
         Map<S, List<long[]>> seen = new LinkedHashMap<>();
         Deque<Configuration<S>> work = new ArrayDeque<>();

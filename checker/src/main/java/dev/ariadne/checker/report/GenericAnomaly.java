@@ -76,7 +76,10 @@ final class GenericAnomaly<S> {
                 : ": " + String.join("; or ", possibleStates.reasons());
     }
 
-    /** Classifies a core that consists only of the failing operation, which no selection of the others explains. */
+    /**
+     * Classifies a violation that consists only of the failing operation, whose result is impossible whichever other
+     * operations take effect.
+     */
     private Anomaly alone() {
         String subject = Labels.subject(failing);
         if (isExplainedBy(all.stream().map(GenericAnomaly::offered).toList())) {
@@ -110,7 +113,10 @@ final class GenericAnomaly<S> {
         return new RelaxedHistory<>(model, prefix).order(needed, STEP_BUDGET) == RelaxedHistory.Order.EXISTS;
     }
 
-    /** Makes a failed operation indeterminate. */
+    /**
+     * Returns a failed operation as an indeterminate one, to test whether its taking effect would explain the
+     * violation.
+     */
     private static Operation offered(Operation each) {
         return each.outcome() == Outcome.FAIL ? unknown(each, each.invoked()) : each;
     }

@@ -74,12 +74,12 @@ final class GraphChart {
                 .orElse(14);
     }
 
-    /** Returns the width needed for a layer's reasons. */
+    /** Returns the width needed for the texts that explain why a column's dead ends cannot continue. */
     private int reasonsRoom(List<Integer> layer) {
         return layer.stream().mapToInt(this::reasonsWidth).max().orElse(0);
     }
 
-    /** Returns the width needed for the labels of a layer's outgoing edges. */
+    /** Returns the width needed for the labels of the edges that leave a column. */
     private int edgeRoom(List<Integer> layer) {
         return 60
                 + graph.edges().stream()

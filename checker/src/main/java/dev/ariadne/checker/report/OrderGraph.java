@@ -18,9 +18,10 @@ import java.util.Set;
  * operations that can still follow, so equivalent prefixes share a node.
  *
  * <p>If few operations are relevant to the core, the graph starts at the initial state and shows only those: the core
- * and, for a cell, the writes of the values that it requires. Otherwise it shows the end of the whole history, starting
- * from every configuration that was possible a few completions before the failing one. If that is too large, it shows
- * the core with the nearest other operations and counts the omitted ones. For a large core it is then empty.
+ * and, for a single-value object, the writes of the values that it requires. Otherwise it shows the end of the whole
+ * history, starting from every configuration that was possible a few completions before the failing one. If that is too
+ * large, it shows the core with the nearest other operations and counts the omitted ones. If the core is large too, the
+ * graph is empty.
  *
  * @param nodes the nodes, with the start nodes first
  * @param operations the number of operations in the graph
@@ -102,8 +103,8 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
     }
 
     /**
-     * Builds the graph of the last {@code completions} completions. {@link PossibleStates} must have been able to track the
-     * states that far.
+     * Builds the graph for the given number of completions at the end of the history. {@link PossibleStates} must have
+     * been able to track the states that far.
      */
     private static <S> OrderGraph end(Model<S> model, Prefix prefix, int completions) {
         Frontier<S> frontier = new Frontier<>(model, Long.MAX_VALUE);

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Renders a report as one HTML file, with the explained failures first and then a timeline of the whole history. */
 final class Page {
-    /** The number of operations in the chart of a history without a core. */
+    /** The number of operations that the chart shows if the history has no violation to explain. */
     private static final int BEGINNING = 24;
 
     private static final int PARTS_MAX = 300;

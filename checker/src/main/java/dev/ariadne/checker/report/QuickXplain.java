@@ -13,7 +13,7 @@ final class QuickXplain<T> {
     private final Predicate<List<T>> enough;
     private final BooleanSupplier spent;
 
-    /** Once {@code spent} returns true, no further elements are removed. */
+    /** Creates a search that stops removing elements once {@code spent} returns true. */
     QuickXplain(Predicate<List<T>> enough, BooleanSupplier spent) {
         this.enough = enough;
         this.spent = spent;

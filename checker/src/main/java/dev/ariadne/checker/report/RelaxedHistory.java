@@ -28,8 +28,8 @@ final class RelaxedHistory<S> {
     private static final int NONE = -1;
 
     /**
-     * A query that takes more steps than this triggers the creation of checkpoints. The last checkpoint is
-     * {@link #NEAR} events from the end, and each earlier one is {@link #APART} times as far.
+     * A query that takes more steps than this triggers the creation of checkpoints. The last checkpoint lies {@link
+     * #NEAR} events from the end, and each earlier one is {@link #APART} times as far.
      */
     private static final int STEPS_MANY = 4_000;
 
@@ -42,25 +42,33 @@ final class RelaxedHistory<S> {
     private final Model<S> model;
     private final Prefix prefix;
 
-    /** The model if the object is a cell, and null otherwise. */
+    /** The model if the object holds a single value, and null otherwise. */
     private final @Nullable CellModel cells;
 
-    /** For a cell, the last operation that writes each value. */
+    /** For a single-value object, the last operation that writes each value. */
     private final Map<Cell, Integer> leaving = new LinkedHashMap<>();
 
-    /** For a cell, the previous operation that writes the same value as each operation, or {@link #NONE}. */
+    /**
+     * For a single-value object, the previous operation that writes the same value as each operation, or {@link #NONE}.
+     */
     private final int[] leavingBefore;
 
-    /** The operations that may change the state. All of them are useful if the model is not a cell. */
+    /**
+     * The operations that may change the state. A valid order may need any of them, unless the object holds a single
+     * value.
+     */
     private final BitSet changing = new BitSet();
 
     /** The checkpoint from which any query can start. All operations up to {@link #since} are needed. */
     private final Checkpoint<S> first;
 
-    /** The event up to which no operation is relaxed. */
+    /** The event up to which every successful operation is required to take effect. */
     private final int since;
 
-    /** Checkpoints by step, for queries that need no operation between {@link #since} and the checkpoint. */
+    /**
+     * The checkpoints, by step. A query can start from one if it requires no operation between {@link #since} and that
+     * checkpoint.
+     */
     private final NavigableMap<Integer, Checkpoint<S>> later = new TreeMap<>();
 
     /**
@@ -76,7 +84,7 @@ final class RelaxedHistory<S> {
 
     /** A checkpoint: the search state shared by all queries that start here. */
     private static final class Checkpoint<S> {
-        /** The number of the prefix's steps before this checkpoint. */
+        /** The number of invocations and completions before this checkpoint. */
         final int steps;
 
         final Frontier<S> frontier;
@@ -147,7 +155,10 @@ final class RelaxedHistory<S> {
         return play(none, frontier, prefix.completed(), changing, end);
     }
 
-    /** Advances from a checkpoint to step {@code end}, with the needed operations and the useful optional ones. */
+    /**
+     * Advances from a checkpoint to step {@code end}. It applies the required operations, and the optional ones that a
+     * valid order might use.
+     */
     private Checkpoint<S> play(Checkpoint<S> from, Frontier<S> frontier, BitSet needed, BitSet useful, int end) {
         int[] slots = from.slots.clone();
         BitSet begun = (BitSet) from.begun.clone();
@@ -226,10 +237,10 @@ final class RelaxedHistory<S> {
     /**
      * Returns the optional operations that a valid order might use.
      *
-     * <p>A read-only operation is never useful. For a cell, a write is useful only if its value is required by a needed
-     * operation or by another useful write. To see why, remove all other writes from a valid order. Each operation that
-     * requires a value gets it from the preceding write, and that write was not removed. If an operation accepts any
-     * value except one, every write is useful.
+     * <p>A read-only operation is never useful. For a single-value object, a write is useful only if its value is
+     * required by a needed operation or by another useful write. To see why, remove all other writes from a valid
+     * order. Each operation that requires a value gets it from the preceding write, and that write was not removed. If
+     * an operation accepts any value except one, every write is useful.
      */
     BitSet useful(BitSet needed) {
         BitSet useful = cells == null ? (BitSet) changing.clone() : suppliers(needed);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a report into maps and lists for {@link Json}. */
 final class ReportData {
-    /** One in this many of an object's displayed operations may come after the event of its verdict. */
+    /** The fraction, as one in this many, of an object's displayed operations that may come after the failing event. */
     private static final int AFTERWARDS = 10;
 
     private final Report report;

@@ -28,7 +28,7 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
 
     private static final long STEPS_EACH = 10;
 
-    /** The total budget, as a multiple of the budget for one test. */
+    /** The total step budget, as a multiple of the budget for testing one set of elements. */
     private static final int QUESTIONS_MAX = 30;
 
     /** The number of elements that are tried singly. */
@@ -58,7 +58,7 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
         return new Prefix(operations, event);
     }
 
-    /** Searches for the elements. */
+    /** Searches for the smallest set of elements that shows the violation. */
     private static final class Search<S> {
         private final View<S> whole;
         private final Views<S> views;

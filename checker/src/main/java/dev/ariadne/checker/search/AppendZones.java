@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An appended piece that no read saw can go wherever it does not split a chain: after the last read of one chain and
  * before the put that starts the next. It therefore forms its own chain until a read reveals its predecessor. If it is
- * also open or indeterminate, it can be omitted. So can a put that no read saw, because the pieces appended to it were
- * not seen either and may go elsewhere.
+ * also open or indeterminate, it can be omitted. A put that no read saw can be omitted too, because the pieces appended
+ * to it were not seen either and may go elsewhere.
  */
 final class AppendZones implements FastPath {
     @Override
@@ -130,7 +130,7 @@ final class AppendZones implements FastPath {
             return placed.linearizable(operations, limits, chains::row);
         }
 
-        /** Starts using a piece. Returns false if it cannot have been written by the {@code k}-th completion. */
+        /** Adds a piece to the order. Returns false if it cannot have been written by the {@code k}-th completion. */
         private boolean written(int value, int k) {
             if (chains.inUse(value)) {
                 return true;

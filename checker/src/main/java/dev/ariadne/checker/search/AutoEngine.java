@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  * the two searches, with ten times the steps in each round, until one of them decides. The first budget grows with the
  * history, so that easy cases finish in one turn.
  *
- * <p>{@link FrontierEngine} goes first for cells, where it can look ahead, and {@link WingGongLowe} for other models. A
- * history that is hard for one is often easy for the other, and trying both costs little more than twice the better
- * one.
+ * <p>{@link FrontierEngine} goes first for single-value objects, where it can look ahead, and {@link WingGongLowe} for
+ * other models. A history that is hard for one is often easy for the other, and trying both costs little more than
+ * twice the better one.
  */
 @Internal
 public final class AutoEngine implements Engine {
     /**
-     * The minimum budget of the first turn. It grows by {@link #STEPS_EACH} per operation, up to the total divided by
-     * {@link #TURNS_MIN}.
+     * The minimum step budget of the first round. That budget grows by {@link #STEPS_EACH} per operation, up to the
+     * total budget divided by {@link #TURNS_MIN}.
      */
     private static final long STEPS_AT_FIRST = 20_000;
 

@@ -9,11 +9,12 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A search problem for an object that holds one value. States are value numbers, and each operation is described by the
- * values that it requires, refuses and leaves. This allows the lookahead on which most {@link Reduction}s rely.
+ * A search problem for an object that holds one value. Each value has a number, which serves as the state. An operation
+ * may <em>require</em> that the object holds a certain value, may <em>refuse</em> a value, as a failed compare-and-set
+ * does, and may <em>leave</em> a new value. This allows the lookahead on which most {@link Reduction}s rely.
  */
 final class CellProblem extends Problem {
-    /** Means that an operation does not require, refuse or leave a value. */
+    /** Marks an operation that requires no value, excludes no value or writes no value. */
     static final int NONE = -1;
 
     /**
@@ -25,31 +26,38 @@ final class CellProblem extends Problem {
     int[] refuses;
     int[] leaves;
 
-    /** The number of values. This number also serves as the merged state of {@link Reduction#DEAD_VALUES}. */
+    /**
+     * The number of values. The same number is the ID of the one state that stands for all values that no longer
+     * matter; see {@link Reduction#DEAD_VALUES}.
+     */
     int values;
 
-    /** For each value, the time of the last invocation that requires or refuses it, or -1. */
+    /**
+     * For each value, the time of the last invocation of an operation that expects the object to hold, or not to hold,
+     * that value. It is -1 if there is none.
+     */
     final int[] lastObserved;
 
     /** For each value, the number of operations that write it. The initial state counts as one. */
     private int[] writers;
 
-    /** The time of the last invocation that refuses a value, or -1. */
+    /**
+     * The time of the last invocation of an operation that excludes a value, such as a failed compare-and-set, or -1.
+     */
     final int lastRefused;
 
     /** For each value, the time of the last invocation that requires it and completes by the horizon, or -1. */
     int[] lastNeeded;
 
     /**
-     * For each operation that replaces the value that it requires: the time of the last invocation of a write of that
-     * value before the operation completes, or -1. Empty if there are no such operations, or if lookahead is not
-     * possible.
+     * For each compare-and-set, the time at which the last write of its expected value is invoked before it completes,
+     * or -1. Empty if there are no such operations, or if lookahead is not possible.
      */
     private int[] renewed = new int[0];
 
     private int needBy = Columns.NEVER;
 
-    /** Whether some successful operation replaces the value that it requires. */
+    /** Whether some successful operation replaces the value that it expects, as a compare-and-set does. */
     private boolean swaps;
 
     /** The number of operations, if {@link #seesAhead} is true. */
@@ -146,7 +154,7 @@ final class CellProblem extends Problem {
         int refused = number(access.refuses());
         int left = number(access.leaves());
         requires[operation] = required;
-        // Requiring one value makes it redundant to refuse another.
+        // An operation that requires one value already excludes all others.
         refuses[operation] = required != NONE && required != refused ? NONE : refused;
         leaves[operation] = left == required ? NONE : left;
         reads[operation] = leaves[operation] == NONE;
@@ -228,14 +236,17 @@ final class CellProblem extends Problem {
     }
 
     /**
-     * Returns whether a successful operation that is open at {@code time} replaces the value that it requires, and no
-     * further write of that value is invoked before it completes.
+     * Returns whether a successful compare-and-set is open at {@code time}, and no further write of its expected value
+     * is invoked before it completes.
      */
     boolean isLastChance(int operation, int time) {
         return leaves[operation] != NONE && renewed.length > 0 && renewed[operation] <= time;
     }
 
-    /** Sets the horizon. Only operations that complete by then count as needing a value. */
+    /**
+     * Sets the horizon, which limits the lookahead. The search keeps a value alive only for operations that complete by
+     * that time.
+     */
     void needBy(int horizon) {
         if (horizon == needBy) {
             return;
@@ -280,7 +291,10 @@ final class CellProblem extends Problem {
         return last;
     }
 
-    /** A future operation needs the value at all earlier times, whereas an open one may already have taken effect. */
+    /**
+     * An operation that is not yet invoked needs its value at all earlier times. An open operation may already have
+     * taken effect.
+     */
     private static int misleading(int value, int[] later, int[] open) {
         return later[value] == Columns.NEVER ? open[value] : later[value];
     }

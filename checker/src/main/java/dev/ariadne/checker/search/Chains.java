@@ -52,14 +52,18 @@ final class Chains {
 
     /**
      * For each chain, the earliest other chain whose zone covers its current or former {@code first}, or {@code NONE}.
-     * Invariant: the chain's {@code last} is not after that chain's {@code first}, because it must precede that chain.
+     * Invariant: the chain's {@code last} is not after that chain's {@code first}, because the covered chain must
+     * precede the covering one.
      */
     private final int[] cover;
 
-    /** For each completion, the chain of which it was the first, or {@code NONE}. Updated when chains are joined. */
+    /**
+     * For each completion, the chain in which it was the earliest completion, or NONE. It is updated when chains are
+     * joined.
+     */
     private final int[] firstAt;
 
-    /** For each chain with several values, the first completions of its places. */
+    /** For each chain with several values, the earliest completion among the operations on each value. */
     private final @Nullable Firsts[] firsts;
 
     Chains(int values, int completions) {
@@ -207,8 +211,8 @@ final class Chains {
     }
 
     /**
-     * The first completions of a chain's places. An entry is dropped if another is both earlier in time and later in
-     * the chain, because that entry constrains the preceding places more.
+     * The earliest completion for each value of a chain. An entry is dropped if another entry is both earlier in time
+     * and later in the chain, because that other entry is the stronger constraint.
      */
     private static final class Firsts {
         /** Invariant: both arrays strictly increase. */
@@ -232,7 +236,7 @@ final class Chains {
             completions[size++] = completion;
         }
 
-        /** Returns the first completion in any later place. */
+        /** Returns the earliest completion among the operations on all later values of the chain. */
         int after(int place) {
             int found = Arrays.binarySearch(places, 0, size, place + 1);
             int next = found < 0 ? -found - 1 : found;

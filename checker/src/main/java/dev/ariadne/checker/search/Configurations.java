@@ -10,7 +10,7 @@ import java.util.Arrays;
  * and stays until {@link #clear}.
  */
 final class Configurations {
-    /** The state of a row that another row dominates. */
+    /** The state value that marks a row as redundant, because another row dominates it. */
     private static final int SUPERFLUOUS = -2;
 
     /** Up to this many rows are searched linearly. */
@@ -81,7 +81,7 @@ final class Configurations {
         return states[row] != SUPERFLUOUS;
     }
 
-    /** Returns the offset of a row in {@link #masks}. */
+    /** Returns the offset at which a row's bit masks start in {@link #masks}. */
     int offset(int row) {
         return 2 * words * row;
     }
@@ -295,12 +295,12 @@ final class Configurations {
 
     // ---- single slots
 
-    /** Marks the operation in {@code slot} as owed. */
+    /** Marks the operation in {@code slot} as owed, which means that it must still be linearized. */
     void owe(int row, int slot) {
         masks[offset(row) + words + (slot >> 6)] |= 1L << slot;
     }
 
-    /** Marks the operation in {@code slot} as used. */
+    /** Marks the operation in {@code slot} as already linearized. */
     void use(int row, int slot) {
         masks[offset(row) + (slot >> 6)] |= 1L << slot;
     }

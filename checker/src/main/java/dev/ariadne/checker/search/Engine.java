@@ -20,8 +20,8 @@ public interface Engine {
     <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits);
 
     /**
-     * Returns whether {@link #check} passes every operation to {@code model} before it searches, and so detects all
-     * malformed ones.
+     * Returns whether {@link #check} passes every operation to {@code model} before it searches, so that it detects
+     * every malformed operation.
      */
     default boolean showsAll(Model<?> model) {
         return false;

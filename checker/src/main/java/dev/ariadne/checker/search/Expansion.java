@@ -13,7 +13,9 @@ final class Expansion {
 
     private Problem problem;
 
-    /** The problem if it is a {@link CellProblem}, or null. Most reductions apply only to cells. */
+    /**
+     * The problem if it is a {@link CellProblem}, or null. Most pruning rules apply only to such single-value objects.
+     */
     private @Nullable CellProblem cells;
 
     private final boolean unseenWrites;
@@ -41,18 +43,24 @@ final class Expansion {
     /** The intermediate configurations on the way to {@link #next}. */
     private final Configurations seen;
 
-    /** The configuration under construction: the used mask followed by the owed mask. */
+    /**
+     * The configuration under construction: the mask of linearized operations, followed by the mask of operations that
+     * must still be linearized.
+     */
     private long[] made = new long[2];
 
     /** The operations that wait for a value in the current configuration. Valid if {@link #waitingKnown} is true. */
     private long[] waiting = new long[1];
 
-    /** The operations that refuse a value in the current configuration, and so need a different one. */
+    /** The operations that exclude a value of the current configuration, and therefore need some other value. */
     private long[] refusing = new long[1];
 
     private boolean waitingKnown;
 
-    /** Whether configurations were blurred, so that a successful operation may be neither used nor owed. */
+    /**
+     * Whether configurations were merged into an over-approximation. A successful operation may then be in neither
+     * mask.
+     */
     private boolean blurred;
 
     private long budget;
@@ -119,8 +127,8 @@ final class Expansion {
     }
 
     /**
-     * Returns whether the operation is already finished in every configuration, and clearing its slot creates no
-     * duplicates.
+     * Returns whether the completing operation has already been linearized in every configuration, and clearing its
+     * slot creates no duplicates.
      */
     boolean isNeedless() {
         for (int row = 0; row < before.size; row++) {
@@ -131,7 +139,9 @@ final class Expansion {
         return before.live == 1 || slots.isEager(slot);
     }
 
-    /** Returns whether a row owes the completing operation, or could still benefit from it. */
+    /**
+     * Returns whether a configuration must still linearize the completing operation, or could benefit from doing so.
+     */
     private boolean isDue(int row) {
         return before.owes(row, slot) || (!slots.isEager(slot) && !before.uses(row, slot) && isWorthwhile(row));
     }
@@ -155,7 +165,10 @@ final class Expansion {
         return run(enough, false);
     }
 
-    /** Like {@link #run(int)}, and optionally blurs the results; see {@link Configurations#setBlurring}. */
+    /**
+     * Like {@link #run(int)}, and optionally merges the results into an over-approximation; see {@link
+     * Configurations#setBlurring}.
+     */
     boolean run(int enough, boolean blurring) {
         next.clear();
         seen.clear();
@@ -179,7 +192,10 @@ final class Expansion {
         return next.size;
     }
 
-    /** Returns the configurations that {@link #run} found, and takes over the input set for reuse. */
+    /**
+     * Returns the configurations that {@link #run} found. The input set becomes this object's buffer for the next
+     * expansion.
+     */
     Configurations take() {
         Configurations found = next;
         next = before;
@@ -226,8 +242,8 @@ final class Expansion {
     }
 
     /**
-     * If the row's value is still needed, returns the slot of the only operation that may replace it, or
-     * {@code NONE}. Otherwise returns {@link #ANY}.
+     * Returns the slot of the only operation that may overwrite the configuration's value, or NONE, if a later
+     * operation still needs that value. Otherwise returns {@link #ANY}.
      */
     private int onlyWayOut(CellProblem cells, int row) {
         int state = seen.states[row];
@@ -294,8 +310,9 @@ final class Expansion {
     }
 
     /**
-     * Finds the operations that wait for a value in a row. These are the owed ones, the completing one, and
-     * transitively any that turn one value into an awaited one and are indeterminate or were owed before blurring.
+     * Finds the operations that wait for a value in a row. They are the completing operation and the operations that
+     * must still be linearized. A compare-and-set that writes an awaited value waits too, if it is indeterminate or was
+     * required before configurations were merged.
      */
     private void findWaiting(CellProblem cells, int row) {
         int offset = seen.offset(row);
@@ -319,7 +336,8 @@ final class Expansion {
     }
 
     /**
-     * Finds the operations that refuse the row's value, or the value of an owed write that only another write can hide.
+     * Finds the operations that exclude the configuration's value, or the value of a pending write that only another
+     * write can mask.
      */
     private void findRefusing(CellProblem cells, int row) {
         for (int word = 0; word < words; word++) {
@@ -413,13 +431,16 @@ final class Expansion {
         }
     }
 
-    /** Returns {@code state}, or the merged state for all values that no remaining operation observes. */
+    /**
+     * Returns {@code state}, unless no remaining operation observes it. Then returns the one state that stands for all
+     * such values.
+     */
     private int orDead(CellProblem cells, int state) {
         return state == cells.values || isObserved(cells, state) ? state : cells.values;
     }
 
     /**
-     * Returns whether a remaining operation may require or refuse {@code value} after the configuration under
+     * Returns whether a remaining operation may expect or exclude {@code value}, given the configuration under
      * construction.
      */
     private boolean isObserved(CellProblem cells, int value) {
@@ -435,7 +456,10 @@ final class Expansion {
         return false;
     }
 
-    /** Adds arena nodes for {@code candidate} and for the reads that it made legal, after a row of {@link #seen}. */
+    /**
+     * Records in the path tree that {@code candidate}, and the reads that it made legal, follow a configuration of
+     * {@link #seen}.
+     */
     private int extend(PathTree arena, int row, int candidate) {
         int node = arena.add(seen.nodes[row], slots.operationAt[candidate], time);
         int owed = seen.offset(row) + words;

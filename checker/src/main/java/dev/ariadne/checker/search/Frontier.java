@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * All configurations that explain an object's events so far, as in just-in-time linearization (Lowe 2016, §5).
  *
- * <p>An invocation makes an operation available, and its completion makes it due. Each configuration that still owes
- * the operation is then replaced by those that it can reach by linearizing available operations until the operation is
- * no longer owed. Apart from {@link Reduction#EAGER_READS}, nothing is linearized earlier. The history is not
- * linearizable if a completion leaves no configuration.
+ * <p>An invocation makes an operation available, and its completion makes it due. A configuration <em>owes</em> the
+ * operation if it has not linearized it yet. Such a configuration is replaced by all those that it can reach by
+ * linearizing available operations, ending with the due one. Apart from {@link Reduction#EAGER_READS}, nothing is
+ * linearized earlier. The history is not linearizable if a completion leaves no configuration.
  */
 final class Frontier {
     /** The result of processing an event. */
@@ -24,7 +24,9 @@ final class Frontier {
 
     private Problem problem;
 
-    /** The problem if it is a {@link CellProblem}, or null. Most reductions apply only to cells. */
+    /**
+     * The problem if it is a {@link CellProblem}, or null. Most pruning rules apply only to such single-value objects.
+     */
     private @Nullable CellProblem cells;
 
     private final boolean forgetUnread;
@@ -67,7 +69,7 @@ final class Frontier {
         expansion.setBudget(stepsInAll);
     }
 
-    /** Returns the arena node of a configuration that explains all events so far. */
+    /** Returns the {@link PathTree} node of a configuration that explains all events so far. */
     int node() {
         return now.nodes[firstLive()];
     }
@@ -107,7 +109,7 @@ final class Frontier {
         return slot;
     }
 
-    /** Linearizes a read in the configurations where it is legal. The other configurations owe it. */
+    /** Linearizes a read in the configurations where it is legal. The other configurations must linearize it later. */
     private void readOrOwe(int operation, int slot) {
         for (int row = 0; row < now.size; row++) {
             if (now.isLive(row)) {
@@ -141,7 +143,8 @@ final class Frontier {
 
     /**
      * Restarts from an over-approximation of all configurations before the event at {@code atTime}. For each value that
-     * may have been written, there is one configuration that uses and owes nothing; see {@link Reduction#ANTICHAIN}.
+     * may have been written, there is one configuration in which no open operation is linearized or required; see
+     * {@link Reduction#ANTICHAIN}.
      */
     void beginWithAll(CellProblem cells, int atTime) {
         long[] nothing = new long[2 * words];
@@ -169,7 +172,10 @@ final class Frontier {
         }
     }
 
-    /** Gives each configuration a new arena node that holds its row, so that later paths show where they started. */
+    /**
+     * Gives each configuration a new {@link PathTree} node that holds its row number, so that later paths show where
+     * they started.
+     */
     void takeRoot() {
         for (int row = 0; row < now.size; row++) {
             now.nodes[row] = Objects.requireNonNull(arena).add(PathTree.ROOT, row, 0);
@@ -182,8 +188,8 @@ final class Frontier {
     }
 
     /**
-     * Returns whether a configuration no longer owes an open operation or, if the operation is indeterminate, has used
-     * it.
+     * Returns whether an open operation needs no further step in a configuration. An indeterminate operation must have
+     * been linearized for that.
      */
     boolean isOver(int row, int operation) {
         int slot = slots.slot(operation);
@@ -232,7 +238,9 @@ final class Frontier {
         now.push(stack, stack.size - 1);
     }
 
-    /** Adopts the problem's new horizon. Only operations that complete by then count as needing values. */
+    /**
+     * Adopts the problem's new lookahead limit. Values are kept alive only for operations that complete by that time.
+     */
     void lookTo(int horizon) {
         slots.lookTo(horizon);
     }
@@ -280,8 +288,8 @@ final class Frontier {
     }
 
     /**
-     * Like {@link #play}, but merges configurations into a few that allow at least the same continuations.
-     * {@code STUCK} still proves that no order exists.
+     * Like {@link #play}, but merges configurations into a few that allow at least the same continuations. The result
+     * {@code STUCK} therefore still proves that no order exists.
      */
     Move playBlurred(int[] events, int from, int to) {
         return play(events, from, to, true);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An engine that moves a {@link Frontier} through the history, event by event. Its cost depends on the number of
- * configurations, which grows with concurrency and not with the length of the history. For cells it first runs a
- * {@link SinglePathSearch}, which usually finds either an order or the failing completion.
+ * configurations, which grows with concurrency and not with the length of the history. For single-value objects it
+ * first runs a {@link SinglePathSearch}, which usually finds either an order or the failing completion.
  */
 @Internal
 public final class FrontierEngine implements Engine {
@@ -21,7 +21,7 @@ public final class FrontierEngine implements Engine {
 
     private static final int PATIENCE_MAX = 1_000;
 
-    /** A patience value that disables the single-path search. */
+    /** The value of the per-event step limit that disables the single-path search. */
     static final int NO_SINGLE_PATH = -1;
 
     /** After this many searches for the failing event, the last one runs without {@link Reduction#NEEDED_VALUES}. */
@@ -34,7 +34,10 @@ public final class FrontierEngine implements Engine {
         this(EnumSet.allOf(Reduction.class), PATIENCE_MAX);
     }
 
-    /** For tests: selects the reductions, and the maximum patience or {@link #NO_SINGLE_PATH}. */
+    /**
+     * Creates an engine for tests, with the given pruning rules and the given step limit per event, which may be {@link
+     * #NO_SINGLE_PATH}.
+     */
     FrontierEngine(EnumSet<Reduction> reductions, int patienceMax) {
         this.reductions = reductions;
         this.patienceMax = patienceMax;
@@ -151,8 +154,8 @@ public final class FrontierEngine implements Engine {
         }
 
         /**
-         * After a search got stuck, finds the last horizon up to which an order exists. Each search gets the whole
-         * budget.
+         * Finds the last time up to which a valid order exists, after a search has failed. Each further search gets the
+         * whole budget.
          */
         private ObjectVerdict notLinearizable() {
             int horizon = Columns.NEVER;

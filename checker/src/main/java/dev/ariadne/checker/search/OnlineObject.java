@@ -10,8 +10,9 @@ import java.util.EnumSet;
 /**
  * Checks one object for an {@link OnlineChecker}. It maintains a {@link Witness}, and no search is needed while local
  * repairs keep the witness valid. If they fail, a search immediately finds another order or proves that none exists. It
- * looks near the end of the witness first, and then starts from the settled frontier. That frontier stays behind the
- * invocation of every open operation, so it knows the outcome of each operation that it has passed.
+ * looks near the end of the witness first, and then starts from the <em>settled frontier</em>, the set of all
+ * configurations at an earlier point. That frontier stays behind the invocation of every open operation, so it knows
+ * the outcome of each operation that it has passed.
  *
  * <p>The settled frontier is exact until high concurrency produces too many configurations, and is blurred
  * (over-approximated) from then on. A violation that it finds is still real. If only the blurred frontier finds an
@@ -34,7 +35,7 @@ final class OnlineObject {
     private final Frontier settled;
     private final Witness witness;
 
-    /** Whether the settled frontier holds exactly the reachable configurations. */
+    /** Whether the lagging frontier holds exactly the reachable configurations, and not an over-approximation. */
     private boolean exact = true;
 
     private Answer answer = Answer.LINEARIZABLE;
@@ -42,7 +43,7 @@ final class OnlineObject {
     /** The steps used by searches for a new witness. */
     private long searched;
 
-    /** The tail size at which the settled frontier advances. */
+    /** The number of buffered events at which the lagging frontier advances. */
     private int tailMax;
 
     /** The number of states at which unused ones are discarded. */

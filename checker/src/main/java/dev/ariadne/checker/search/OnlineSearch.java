@@ -18,7 +18,9 @@ final class OnlineSearch {
 
     private static final int MORE = 4;
 
-    /** The divisor of that budget for passing one event depth-first. */
+    /**
+     * The budget per starting point is divided by this number to get the step limit for passing one event depth-first.
+     */
     private static final int IMPATIENCE = 10;
 
     private final Problem problem;
@@ -28,7 +30,7 @@ final class OnlineSearch {
     private final long budget;
     private long steps;
 
-    /** The earliest tail index from which the old witness is known to have no continuation. */
+    /** The earliest index of a buffered event from which the old order is known to have no continuation. */
     private int hopeless = Integer.MAX_VALUE;
 
     OnlineSearch(Problem problem, OnlineTail tail, Witness witness, Frontier settled, long budget) {
@@ -135,7 +137,7 @@ final class OnlineSearch {
 
     // ---- from the settled frontier
 
-    /** Returns whether even a blurred frontier cannot pass the tail. */
+    /** Returns whether even an over-approximation of all configurations cannot explain the buffered events. */
     private boolean isBlocked() {
         if (!(problem instanceof CellProblem)) {
             return false;

@@ -4,8 +4,8 @@ import dev.ariadne.checker.history.Operation;
 import java.util.Arrays;
 
 /**
- * The events of an {@link OnlineObject} that its settled frontier has not passed yet, with their operations and those
- * still open. An operation's number is reused once the settled frontier has finished with it.
+ * Buffers the recent events of an {@link OnlineObject}, which its lagging frontier has not processed yet. It also holds
+ * their operations and all open operations. An operation's number is reused once the frontier has finished with it.
  */
 final class OnlineTail {
     enum Status {

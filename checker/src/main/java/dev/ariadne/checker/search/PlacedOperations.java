@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object's operations, numbered in order of invocation, with the values that assign them to places in
- * {@link Chains}.
+ * One object's operations, numbered in order of invocation. Each has the value that it wrote or read, which determines
+ * its position in {@link Chains}.
  */
 final class PlacedOperations {
     static final int NOWHERE = -1;
@@ -122,8 +122,8 @@ final class PlacedOperations {
      * Returns the operations that took effect, in the given order of values.
      *
      * <p>An operation that is possible in any state goes just before the first operation that was invoked after it.
-     * This respects real time: everything before it was invoked earlier, and nothing after it completed before its
-     * invocation, or that first operation would be misplaced too.
+     * This respects real time, because everything before it was invoked earlier. No later operation can have completed
+     * before its invocation either, since that would also contradict the position of that first operation.
      */
     private List<Operation> order(List<Operation> operations, int[] row) {
         List<Operation> order = new ArrayList<>();

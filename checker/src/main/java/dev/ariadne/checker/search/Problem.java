@@ -62,13 +62,19 @@ abstract class Problem {
 
     // ---- online checking
 
-    /** Counts an operation that was just invoked or redefined. Its times must already be set. */
+    /**
+     * Updates the per-value statistics for an operation that was just invoked or redefined. Its times must already be
+     * set.
+     */
     void count(int operation) {}
 
-    /** Reverses {@link #count} before an operation is redefined. Values that were needed stay needed. */
+    /**
+     * Reverses {@link #count} before an operation is redefined. A value that the operation needed remains marked as
+     * needed.
+     */
     void discount(int operation) {}
 
-    /** Copies the counts of {@code other}, which has the same model. */
+    /** Copies the per-value statistics of {@code other}, which has the same model. */
     void countAs(Problem other) {}
 
     void widen(int capacity) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * apply between them.
  *
  * <p>An indeterminate dequeue can remove one element at any time after its invocation. If an element without a known
- * dequeue must be gone by some time, any indeterminate dequeue invoked before then may have removed it. Without gaps
- * this is exact. With gaps, the result may depend on their positions, so both the latest and the earliest positions are
- * tried.
+ * dequeue must be gone by some time, any indeterminate dequeue invoked before then may have removed it. If the queue is
+ * never empty, this rule is exact. With gaps, the result may depend on their positions, so both the latest and the
+ * earliest positions are tried.
  */
 final class QueueGaps {
     private enum Found {
@@ -51,7 +51,9 @@ final class QueueGaps {
     /** The deadline of each of those elements, as a number of completions. */
     private final List<Integer> lossesAt = new ArrayList<>();
 
-    /** The most recently chosen gaps, each as the number of completions before it. */
+    /**
+     * The most recently chosen moments at which the queue is empty, each given as the number of completions before it.
+     */
     private final List<Integer> gaps = new ArrayList<>();
 
     QueueGaps(QueueZones.Columns columns, CompletionClock completions, boolean ordered) {
@@ -155,7 +157,10 @@ final class QueueGaps {
         return taker != NONE && completedAs[taker] < count;
     }
 
-    /** Assigns each empty dequeue its latest or earliest possible gap. Returns false if one has no gap. */
+    /**
+     * Assigns each empty dequeue the latest or the earliest moment at which the queue can be empty. Returns false if
+     * some dequeue has no such moment.
+     */
     private boolean chooseGaps(boolean[] free, int count, boolean late) {
         gaps.clear();
         int last = -1;

@@ -12,11 +12,11 @@ import java.util.function.IntToLongFunction;
  * Builds a valid order for a queue history that {@link QueueZones} has found linearizable.
  *
  * <p>For a FIFO queue, the elements are ordered first. The next element must be one that no remaining element precedes,
- * in either enqueue or dequeue order. Among those that satisfy the first condition, the one whose dequeue is invoked
- * first satisfies the second, because some element does. Each element is then enqueued as soon as its own enqueue and
- * those of all earlier elements have been invoked, and likewise for dequeues. Both points are within the operations'
- * intervals, or the earlier element with the latest invocation would have been ordered later. No element is dequeued
- * before it is enqueued.
+ * in either enqueue or dequeue order. Among the elements that are minimal in enqueue order, the one whose dequeue is
+ * invoked first is also minimal in dequeue order, because some element must be. Each element is then enqueued as soon
+ * as its own enqueue and those of all earlier elements have been invoked, and likewise for dequeues. Both points are
+ * within the operations' intervals, or the earlier element with the latest invocation would have been ordered later. No
+ * element is dequeued before it is enqueued.
  */
 final class QueueOrder {
     private static final long NEVER = Integer.MAX_VALUE;
@@ -82,7 +82,7 @@ final class QueueOrder {
         return order;
     }
 
-    /** An element that is never dequeued comes after the last gap. */
+    /** An element that is never dequeued comes after the last moment at which the queue is empty. */
     private int gapsBefore(int element, int[] gaps) {
         int taker = columns.taker[element];
         int last = Math.max(columns.putter[element], taker);

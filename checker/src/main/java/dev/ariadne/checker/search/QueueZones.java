@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  *       dequeued too, and not after {@code b}.
  * </ul>
  *
- * <p>These are the patterns of Henzinger, Sezgin and Vafeiadis (2013, §4), except for empty dequeues, which
- * {@link QueueGaps} handles. In an unordered queue each element is independent, so rules 1 and 2 suffice.
+ * <p>These are the patterns of Henzinger, Sezgin and Vafeiadis (2013, §4), except for empty dequeues, which {@link
+ * QueueGaps} handles. In an unordered queue each element is independent, so rules 1 and 2 suffice.
  *
  * <p>For a FIFO queue, assume that no dequeue begins before its enqueue. Given rule 1, this excludes no order and does
  * not affect rule 3. Say that {@code a} precedes {@code b} if it is enqueued or dequeued before {@code b}, where an
- * element that is never dequeued counts as dequeued last. A shortest cycle in this relation alternates between the two
- * reasons. Suppose that it is longer than two, with {@code a} enqueued before {@code b}, {@code b} dequeued before
- * {@code c}, and {@code c} enqueued before {@code d}. In an interval order, {@code a} is then enqueued before
- * {@code d}, or {@code c} before {@code b}, and either gives a shorter cycle. A cycle of length two violates rule 3.
- * The elements can therefore be ordered, and {@link QueueOrder} derives an order of the operations.
+ * element that is never dequeued counts as dequeued last. A shortest cycle in this relation alternates between enqueue
+ * order and dequeue order. Suppose that it is longer than two, with {@code a} enqueued before {@code b}, {@code b}
+ * dequeued before {@code c}, and {@code c} enqueued before {@code d}. In an interval order, {@code a} is then enqueued
+ * before {@code d}, or {@code c} before {@code b}, and either gives a shorter cycle. A cycle of length two violates
+ * rule 3. The elements can therefore be ordered, and {@link QueueOrder} derives an order of the operations.
  *
  * <p>Rule 3 first fails when {@code b} has been dequeued and no dequeue of {@code a} has been invoked, because the
  * checker may choose whether an open dequeue takes effect. A dequeue of an unknown element may be omitted, but may also

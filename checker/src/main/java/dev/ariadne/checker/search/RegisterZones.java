@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for cells in which every value is written at most once, by a write or a compare-and-set, and the
- * initial value is never written. Each read then identifies its writer, each compare-and-set identifies its
- * predecessor, and {@link Chains} decides the rest. It does not apply if an operation only refuses a value, because
- * such an operation has no place in a chain.
+ * The fast path for single-value objects in which every value is written at most once, by a write or a compare-and-set,
+ * and the initial value is never written. Each read then identifies its writer, each compare-and-set identifies its
+ * predecessor, and {@link Chains} decides the rest. It does not apply if an operation only excludes a value, as a
+ * failed compare-and-set does, because such an operation has no place in a chain.
  *
  * <p>An open or indeterminate operation counts only if a completed one needs it: its value was read, or was swapped for
  * a value that counts. Any other can be omitted from an order. The operations between it and the next write read or
@@ -38,8 +38,8 @@ final class RegisterZones implements FastPath {
         final ValueNumbers values = new ValueNumbers();
 
         /**
-         * For each value, the value that its writer requires, plus one. Zero or a missing entry means that it requires
-         * none.
+         * For each value, the number of the value that its compare-and-set expected, plus one. Zero or a missing entry
+         * means an unconditional write.
          */
         private int[] found = new int[0];
 
@@ -93,7 +93,10 @@ final class RegisterZones implements FastPath {
         private final CompletionClock completions;
         private final Chains chains;
 
-        /** The values that a completion newly needs, each followed by the value that its writer requires. */
+        /**
+         * The values whose writes a completion has made necessary. Each is followed by the value that its own
+         * compare-and-set expected.
+         */
         private int[] needed = new int[4];
 
         Sweep(Columns columns, CompletionClock completions) {

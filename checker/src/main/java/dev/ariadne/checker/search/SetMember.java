@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks one element of a set and its open operations. A state is a long that encodes whether the element is present,
- * which open successful operations have taken effect, and how many indeterminate additions and removals have.
+ * which open successful operations have taken effect, and how many indeterminate additions and removals have taken
+ * effect.
  */
 final class SetMember {
     private static final int OPEN_MAX = 40;

@@ -199,7 +199,10 @@ final class SetZones implements FastPath {
             return below == null || ofBelow == below;
         }
 
-        /** Returns the layer of each element. Each read is assigned an element of its layer, or the dummy element. */
+        /**
+         * Returns the layer of each element. A read is represented by an element that it was the first to see, or by a
+         * dummy element.
+         */
         private int[] row() {
             int[] row = new int[columns.values.size()];
             int[] ofLayer = new int[columns.values.size() + 1];

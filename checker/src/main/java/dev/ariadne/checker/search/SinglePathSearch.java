@@ -12,10 +12,10 @@ final class SinglePathSearch {
     /** The number of choices kept for backtracking. Beyond that, the older half is discarded. */
     private static final int DEPTH = 128;
 
-    /** The number of choices that the first detour goes back. It doubles with each attempt. */
+    /** The number of choices by which the first fallback to a full search goes back. It doubles with each attempt. */
     private static final int DETOUR = 8;
 
-    /** The budget of the first detour. It is multiplied by {@link #MORE} with each attempt. */
+    /** The step budget of the first fallback to a full search. It is multiplied by {@link #MORE} with each attempt. */
     private static final long DETOUR_STEPS = 4_000;
 
     private static final int MORE = 4;
@@ -86,7 +86,10 @@ final class SinglePathSearch {
         return farthest;
     }
 
-    /** Runs the search. Returns {@code STUCK} if no order passes {@link #farthest}, and {@code SPENT} if it gave up. */
+    /**
+     * Runs the search. Returns {@code STUCK} if no order explains the completion {@link #farthest}, and {@code SPENT}
+     * if the search gave up.
+     */
     Frontier.Move run() {
         return run(begin);
     }

@@ -56,19 +56,19 @@ final class Slots {
     /** Operations that are linearized as soon as they are legal. */
     long[] eager = new long[1];
 
-    /** Operations that succeed by the horizon. */
+    /** The operations that succeed before the lookahead limit. */
     long[] answering = new long[1];
 
-    /** Writes that need no longer be owed when another write is linearized. */
+    /** The writes that need not be linearized once another write is, because that write masks them. */
     long[] unseen = new long[1];
 
     /** Operations that must precede some equivalent operation. */
     private long[] inTurn = new long[1];
 
-    /** Operations that refuse a value. */
+    /** The operations that exclude a value, such as a failed compare-and-set. */
     long[] refusing = new long[1];
 
-    /** Writes that require or refuse a value. */
+    /** The conditional writes, which expect or exclude a value. */
     long[] leading = new long[1];
 
     /** Operations that require a value. */
@@ -118,14 +118,17 @@ final class Slots {
     }
 
     /**
-     * Returns one word of the mask of operations that require {@code state} or no value. The state may be the merged
-     * dead value.
+     * Returns one word of the mask of operations that require {@code state} or no value. The state may be the one that
+     * stands for all values that no longer matter.
      */
     long content(int state, int word) {
         return cells == null ? -1L : requiring[state * words + word] | ~demanding[word];
     }
 
-    /** Returns one word of the mask of operations that refuse {@code value}, which may be the merged dead value. */
+    /**
+     * Returns one word of the mask of operations that exclude {@code value}, which may be the state that stands for all
+     * values that no longer matter.
+     */
     long refusing(CellProblem cells, int value, int word) {
         long those = 0;
         for (long rest = refusing[word]; rest != 0; rest &= rest - 1) {
@@ -136,7 +139,7 @@ final class Slots {
         return those;
     }
 
-    /** Returns whether an open operation requires or refuses {@code value}. */
+    /** Returns whether an open operation expects or excludes {@code value}. */
     boolean isObserved(CellProblem cells, int value) {
         for (int word = 0; word < words; word++) {
             if ((requiring[value * words + word] | refusing(cells, value, word)) != 0) {
@@ -219,7 +222,7 @@ final class Slots {
         }
     }
 
-    /** Records whether the operation completes by the horizon, and whether another write may hide it. */
+    /** Records whether the operation completes before the lookahead limit, and whether another write may mask it. */
     private void lookAhead(CellProblem cells, int operation, int word, long bit) {
         if (problem.completed[operation] == Columns.NEVER) {
             return;
@@ -232,7 +235,9 @@ final class Slots {
         }
     }
 
-    /** Adopts the problem's new horizon. Only operations that complete by then count as needing values. */
+    /**
+     * Adopts the problem's new lookahead limit. Values are kept alive only for operations that complete by that time.
+     */
     void lookTo(int newHorizon) {
         horizon = newHorizon;
         Arrays.fill(answering, 0);

@@ -100,7 +100,7 @@ final class SumStep {
         return chosen;
     }
 
-    /** Returns the earliest time at which the next step can begin. */
+    /** Returns the earliest time at which the additions for the next observed sum can begin. */
     int end() {
         return end;
     }

@@ -44,9 +44,7 @@ final class SumSteps {
 
     private long taken;
 
-    /**
-     * The signatures of search states that were already entered. A signature covers the sum and the unused additions.
-     */
+    /** The hashes of the search states that were already entered. A hash covers the sum and the unused additions. */
     private final Set<Long> failed = new HashSet<>();
 
     // ---- the current query, set by find()
@@ -164,7 +162,10 @@ final class SumSteps {
         return open;
     }
 
-    /** Returns whether an addition was invoked after the next sum was due, but completed while that sum had to last. */
+    /**
+     * Returns whether an addition was invoked too late to count towards the next sum, but completed while reads still
+     * had to see that sum.
+     */
     private boolean endsTooEarly(SumStep step) {
         ReadGroup sight = sights.get(steps.size());
         int last = Math.max(step.begin(), sight.lastInvoked);

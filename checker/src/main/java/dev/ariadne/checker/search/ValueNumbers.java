@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * Numbers distinct values from 0, in order of first use.
  *
  * <p>This is an open-addressing hash table. The first probe uses the low bits of the hash, so that consecutive values
- * are adjacent in memory. Later probes mix in the other bits, so that no stride collides for long. If many values have
- * the same hash, which takes malicious input, it switches to the JDK's map, whose buckets are trees.
+ * are adjacent in memory. Later probes mix in the other bits, so that values with a regular spacing do not keep
+ * colliding. If many values have the same hash, which takes malicious input, it switches to the JDK's map, whose
+ * buckets are trees.
  */
 final class ValueNumbers {
     private static final Object NIL = new Object();

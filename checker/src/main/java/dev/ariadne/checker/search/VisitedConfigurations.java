@@ -27,7 +27,7 @@ final class VisitedConfigurations {
         return add(time, state, linearized, 0);
     }
 
-    /** Adds a configuration whose mask starts at index {@code from} of {@code linearized}. */
+    /** Adds a configuration whose mask starts at index {@code from} of the array {@code linearized}. */
     boolean add(int time, int state, long[] linearized, int from) {
         long head = ((long) time << 32) | state;
         int place = place(head, linearized, from);

@@ -248,8 +248,9 @@ public final class WingGongLowe implements Engine {
         }
 
         /**
-         * Undoes the last choice. If that was a read, also undoes the previous one, because the read could be moved to
-         * the front of any other continuation. Returns false if no choice is left.
+         * Undoes the last choice. If that choice was a read, this also undoes the previous choice. No alternative can
+         * succeed where the read failed, because a legal read could be moved to the front of it. Returns false if no
+         * choice is left.
          */
         private boolean retreat() {
             boolean onlyChoice = true;

@@ -25,10 +25,12 @@ final class Witness {
     /** After a failed repair, the length of the prefix that is still valid. */
     private int holding;
 
-    /** Whether each operation is in the order or precedes it. */
+    /** For each operation, whether it is in the current order or in the prefix that has been discarded. */
     private boolean[] placed = new boolean[64];
 
-    /** A candidate replacement for part of the order. {@link #triedStates} has its states. */
+    /**
+     * A candidate replacement for part of the order. {@link #triedStates} has the state after each of its operations.
+     */
     private int[] tried = new int[64];
 
     private int[] triedStates = new int[64];
@@ -53,7 +55,7 @@ final class Witness {
         return operation < placed.length && placed[operation];
     }
 
-    /** Marks an operation as being in the order, about to be added, or preceding it. */
+    /** Marks an operation as placed. It is in the order, is about to be added, or belongs to the discarded prefix. */
     void place(int operation) {
         if (operation >= placed.length) {
             placed = Arrays.copyOf(placed, 2 * operation);
@@ -166,7 +168,8 @@ final class Witness {
     }
 
     /**
-     * Returns whether real time allows a new operation at position {@code at}, given that it allows the next position.
+     * Returns whether real time allows inserting an operation at position {@code at}. The caller has checked the
+     * position after it.
      */
     private boolean mayComeAt(int at, int operation) {
         return at == size || problem.completed[order[at]] > problem.invoked[operation];
@@ -219,8 +222,9 @@ final class Witness {
     }
 
     /**
-     * For cells. Inserts {@code operation} where the value that it requires is current. Later operations that completed
-     * before its invocation are moved in front of that position, together with their predecessors.
+     * For a single-value object, inserts {@code operation} at a position where the object holds the value that it
+     * requires. Later operations that completed before its invocation are moved in front of that position, together
+     * with their predecessors.
      */
     private boolean insertByMoving(int operation) {
         if (!(problem instanceof CellProblem cells) || cells.requires[operation] == CellProblem.NONE) {

@@ -7,8 +7,8 @@ import dev.ariadne.checker.model.Model;
 import java.util.List;
 
 /**
- * An engine that uses only the fast paths. It checks cells, strings, queues and grow-only sets with unique values in
- * about linear time, without a search (for registers, see Gibbons and Korach 1997). It checks other sets element by
+ * An engine that uses only the fast paths. It checks registers, strings, queues and grow-only sets with unique values
+ * in about linear time, without a search (for registers, see Gibbons and Korach 1997). It checks other sets element by
  * element, and counters read by read. It rejects all other histories.
  */
 @Internal

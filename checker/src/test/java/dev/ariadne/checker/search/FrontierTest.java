@@ -40,7 +40,10 @@ class FrontierTest {
         Statistics.coverage(coverage -> coverage.check(true).percentage(share -> share > 80));
     }
 
-    /** These rare seeds need a successful operation that is neither used nor owed. */
+    /**
+     * These rare seeds produce a successful operation that an over-approximated configuration has neither linearized
+     * nor marked as required.
+     */
     @ParameterizedTest
     @ValueSource(longs = {3954, 5221, 6035, 9913, 16911, 35513, 81681, 154516})
     void blurring_allows_a_successful_operation_that_is_neither_used_nor_owed(long seed) {

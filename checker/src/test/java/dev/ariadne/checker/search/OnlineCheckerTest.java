@@ -46,7 +46,10 @@ class OnlineCheckerTest {
                 .hasValue(2);
     }
 
-    /** The operation was assumed to swap. Its miss is possible only before the write that it was assumed to follow. */
+    /**
+     * The checker had assumed that the compare-and-set succeeded. It can have failed only before the write that it was
+     * assumed to follow.
+     */
     @Test
     void response_may_contradict_the_assumed_outcome() {
         end(begin("a", "put", "1"), Outcome.OK, null);

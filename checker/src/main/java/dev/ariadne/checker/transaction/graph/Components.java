@@ -16,7 +16,10 @@ import java.util.List;
 final class Components {
     private final Digraph graph;
 
-    /** Nodes below this number are members, and a component needs two of them. The other nodes only connect members. */
+    /**
+     * Nodes below this number are transactions, and a component needs two of them. The other nodes only connect
+     * transactions.
+     */
     private final int members;
 
     /**

@@ -21,7 +21,7 @@ public record Cycle(List<Integer> transactions, List<Dependency> dependencies) {
         return CycleClass.of(dependencies);
     }
 
-    /** Returns the kind of time on which the cycle relies. */
+    /** Returns whether the cycle relies on process order, on real time or on neither. */
     public Graph.Time time() {
         if (dependencies.contains(Dependency.REALTIME)) {
             return Graph.Time.REALTIME;

@@ -32,7 +32,7 @@ public final class CycleFinder {
         this.steps = steps;
     }
 
-    /** Finds the cycles in the given components, which must have been computed for the same {@code time}. */
+    /** Finds the cycles in the given components, which must have been computed with the same kind of time edges. */
     public static List<Cycle> find(Graph graph, Time time, List<int[]> components) {
         CycleFinder finder = new CycleFinder(time, STEPS_MAX);
         int[] successors = time == Time.PROCESS ? graph.successors() : new int[0];

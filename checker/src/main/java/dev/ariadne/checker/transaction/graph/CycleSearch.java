@@ -20,7 +20,9 @@ final class CycleSearch {
 
     private long steps;
 
-    /** For each node and state, the last start from which it was reached, plus 1. */
+    /**
+     * For each node and automaton state, the number of the last start node from which the search reached it, plus 1.
+     */
     private int[] reached = new int[0];
 
     /** For each junction and state, the node from which it was first reached. */
@@ -153,7 +155,7 @@ final class CycleSearch {
         }
         int before = from < 0 ? origin : queue.get(from) / CycleClass.STATES;
         if (again) {
-            // the first visit reached every target except its own source
+            // the first visit already reached every target of this junction, except the node that it came from
             int first = passed[place];
             if (first != before && region.isTarget(node, first)) {
                 arrive(first, state, from);

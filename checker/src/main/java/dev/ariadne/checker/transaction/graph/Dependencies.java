@@ -18,7 +18,10 @@ public final class Dependencies {
         this.graph = Graph.of(edges);
     }
 
-    /** Returns whether the dependencies, together with the given kind of time, have no cycle. */
+    /**
+     * Returns whether the dependencies, together with the given kind of time edges (none, process order or real time),
+     * have no cycle.
+     */
     public boolean acyclic(Time time) {
         return inGraph(time).isEmpty();
     }

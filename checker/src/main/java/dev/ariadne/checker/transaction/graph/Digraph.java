@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param start the first edge of each node, followed by the total number of edges
  * @param edges the target of each edge, shifted left
  * @param shift the number of bits by which targets are shifted
- * @param after for each of the first nodes, the lowest of those nodes that follows it in real time; null without real
+ * @param after for each transaction node, the lowest transaction node that follows it in real time; null without real
  *     time
- * @param next for each of the first nodes, one additional successor or -1; null if there are none
+ * @param next for each transaction node, one additional successor or -1; null if there are none
  */
 @SuppressWarnings("ArrayRecordComponent") // graphs are never compared
 record Digraph(int nodes, int[] start, int[] edges, int shift, int @Nullable [] after, int @Nullable [] next) {

@@ -19,7 +19,7 @@ public final class Graph {
         /** From each committed transaction to all that were invoked after it completed. */
         REALTIME;
 
-        /** Returns this kind of time, or process order if the history has no real time. */
+        /** Returns this kind of time edges, or process order if the history has no real time. */
         public Time in(TransactionHistory history) {
             return this == REALTIME && !history.timed() ? PROCESS : this;
         }

@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The subgraph of one component. Its transactions, the members, are renumbered from 0 in the same order. */
+/**
+ * The subgraph of one strongly connected component. Its transactions, called members, are renumbered from 0 in the same
+ * order.
+ */
 final class Region {
     private static final int KIND_BITS = 3;
     private static final int EDGES_MAX = 1 << 20;

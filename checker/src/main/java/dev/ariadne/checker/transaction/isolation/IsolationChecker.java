@@ -73,8 +73,8 @@ public final class IsolationChecker {
     }
 
     /**
-     * Classifies a contradiction to serializability. It becomes G2 if its own cycle class would exclude a model that is
-     * known to hold.
+     * Names the anomaly that proves a history not serializable. It is reported as G2 if its own class of cycle would
+     * rule out a level that is known to hold.
      */
     private static Occurrence named(Occurrence contradiction, Map<ConsistencyModel, Decision> decisions) {
         Set<ConsistencyModel> excluded =
@@ -142,7 +142,7 @@ public final class IsolationChecker {
         return false;
     }
 
-    /** Returns the kind of time that a model constrains. */
+    /** Returns whether a model constrains process order, real time or neither. */
     private static Time time(ConsistencyModel level) {
         if (level.implies(ConsistencyModel.STRONG_READ_UNCOMMITTED)) {
             return Time.REALTIME;

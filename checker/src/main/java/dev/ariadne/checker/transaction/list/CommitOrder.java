@@ -8,13 +8,16 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
  * Orders all transactions so that real time and nearly all dependencies point forward. A cycle must contain a backward
  * dependency, so only the transactions between the ends of one need to be in the graph.
  *
- * <p>Transactions are placed in order of completion, each after those that it depends on and that had begun by then.
+ * <p>Transactions are placed in order of completion, but each comes after the transactions on which it depends, if they
+ * had begun by its completion.
  */
 final class CommitOrder {
     /** The position of a transaction while its predecessors are being placed. */
     private static final int OPEN = -1;
 
-    /** A value of {@link #reader} which means that the preceding append has not been examined yet. */
+    /**
+     * A special value of {@link #reader}. It means that the writer of the preceding element has not been examined yet.
+     */
     private static final int WRITER = -1;
 
     private final TransactionHistory history;

@@ -3,7 +3,10 @@ package dev.ariadne.checker.transaction.list;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.order.Accesses;
 
-/** Presents lists to the order search as registers that hold their last element. */
+/**
+ * Adapts a list-append history for the order search, which sees each list as a register that holds the list's last
+ * element.
+ */
 final class ListAccesses implements Accesses {
     private final TransactionHistory history;
     private final Versions versions;

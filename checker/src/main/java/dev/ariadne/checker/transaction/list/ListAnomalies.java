@@ -28,7 +28,7 @@ final class ListAnomalies {
     private final List<Occurrence> found = new ArrayList<>();
     private final Map<Phenomenon, Integer> count = new EnumMap<>(Phenomenon.class);
 
-    /** Appends that their transaction followed with another append to the same key. */
+    /** The appends after which the same transaction appended to the same key again. */
     private final Ints replaced = new Ints(0);
 
     /**
@@ -234,7 +234,7 @@ final class ListAnomalies {
 
     private void reads() {
         int[] aborted = firstAborted();
-        if (versions.clean()) { // only intermediate reads are possible
+        if (versions.clean()) { // if all reads agree, the only possible anomaly is a read of an intermediate state
             int[] steps = readsOfReplaced();
             for (int step : steps) {
                 read(step, aborted);

@@ -116,7 +116,7 @@ final class ListDependencies {
         });
     }
 
-    /** Adds antidependencies from a reader to the transactions whose appends it did not see. */
+    /** Adds antidependencies (rw edges) from a reader to the transactions whose appends it did not see. */
     private void add(int from, Ints appenders) {
         for (int i = 0; i < appenders.size(); i++) {
             edges.add(from, appenders.get(i), Dependency.RW);

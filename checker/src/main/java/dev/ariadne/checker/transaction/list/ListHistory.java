@@ -14,7 +14,10 @@ import dev.ariadne.checker.transaction.order.OrderSearch;
 import dev.ariadne.checker.transaction.order.Snapshots;
 import java.util.List;
 
-/** Inference for list-append histories. The version order is known, so cycles decide every model. */
+/**
+ * Inference for list-append histories. The order of versions is known, so every level can be decided by looking for
+ * cycles.
+ */
 public final class ListHistory implements Inference {
     private static final long STEPS_MAX = 200_000_000;
 
@@ -81,8 +84,9 @@ public final class ListHistory implements Inference {
     }
 
     /**
-     * Cycles decide snapshot isolation too, unless transactions on a cycle have unseen appends to the same key. One of
-     * them must commit before the other begins, and a search has to determine which.
+     * Decides snapshot isolation. Looking for cycles suffices, unless two transactions on a cycle appended to the same
+     * key and no read shows those appends. One of them must commit before the other begins, and a search has to
+     * determine which.
      */
     private Decision snapshotIsolation(Time time) {
         if (!dependencies.snapshotIsolation(time)) {

@@ -51,7 +51,10 @@ final class Versions {
     /** Reads that are not a prefix of the longest read of their key. */
     private final Ints strays = new Ints(0);
 
-    /** Whether all keys are plain, all reads are prefixes of the longest ones, and no read saw an aborted append. */
+    /**
+     * Whether all reads are consistent: no list has duplicate or unknown elements, every read is a prefix of the
+     * longest one, and no read saw an aborted append.
+     */
     private boolean clean = true;
 
     Versions(TransactionHistory history) {
@@ -175,7 +178,7 @@ final class Versions {
      * unknown.
      */
     boolean leavesOpen(Iterable<int[]> transactions) {
-        int[] appender = new int[start.length]; // per key: a transaction plus 1
+        int[] appender = new int[start.length]; // per key: the number of a transaction with an unseen append, plus 1
         for (int[] some : transactions) {
             for (int transaction : some) {
                 for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {

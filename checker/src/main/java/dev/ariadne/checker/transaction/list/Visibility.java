@@ -15,7 +15,7 @@ final class Visibility {
     /** For each committed transaction, the previous committed one of its process, or -1. */
     private final int[] previous;
 
-    /** For each transaction, the last one in whose past it was found, plus 1. */
+    /** For each transaction, the number of the last transaction in whose causal past it was found, plus 1. */
     private final int[] seen;
 
     private final Ints past = new Ints(0);

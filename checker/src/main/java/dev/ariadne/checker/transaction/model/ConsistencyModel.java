@@ -48,7 +48,7 @@ public enum ConsistencyModel {
     STRONG_SNAPSHOT_ISOLATION(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED),
     STRICT_SERIALIZABLE(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION);
 
-    /** The models that a history alone can distinguish. A verdict names the strongest of these that hold. */
+    /** The models that the checker decides exactly from a history. A verdict names the strongest of these that hold. */
     public static final List<ConsistencyModel> DECIDED = List.of(
             READ_UNCOMMITTED,
             READ_COMMITTED,
@@ -118,7 +118,10 @@ public enum ConsistencyModel {
         return this == other || implied.contains(other);
     }
 
-    /** Returns the given models and all that imply one of them. If the given ones are violated, so are these. */
+    /**
+     * Returns the given models and all that imply one of them. A history that violates all the given models also
+     * violates all the returned ones.
+     */
     public static Set<ConsistencyModel> above(Collection<ConsistencyModel> broken) {
         Set<ConsistencyModel> above = EnumSet.noneOf(ConsistencyModel.class);
         for (ConsistencyModel weak : broken) {

@@ -26,8 +26,8 @@ public interface Inference {
     Decision holds(ConsistencyModel model);
 
     /**
-     * Explains why no serial order respects the given time, when no cycle in {@link #dependencies} shows it. Returns
-     * null if an order exists or there is no short explanation.
+     * Explains why no serial order respects the given time constraint, when no cycle in {@link #dependencies} shows it.
+     * Returns null if an order exists or there is no short explanation.
      */
     default @Nullable Occurrence contradiction(Time time) {
         return null;

@@ -33,7 +33,7 @@ final class DynamicOrder {
     private final Ints behind = new Ints(16);
     private long steps;
 
-    /** The range of positions in which the last edge moved points. */
+    /** The range of positions in which points moved when the last edge was added. */
     private int low;
 
     private int high = -1;
@@ -223,7 +223,7 @@ final class DynamicOrder {
         return high;
     }
 
-    /** Returns the points that the last edge moved. */
+    /** Returns the points whose positions changed when the last edge was added. */
     Ints[] moved() {
         return new Ints[] {ahead, behind};
     }

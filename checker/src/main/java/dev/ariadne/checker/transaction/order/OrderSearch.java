@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The search starts with the order of completion and repairs it. A write that lies between another write and its
  * reader must move before that write or after the reader. If the dependencies forbid one option, the other is forced.
- * Only if both are possible does the search choose. When a choice leads to a contradiction, it is undone together with
- * all later choices, which played no part in it (backjumping). A contradiction that depends on no choice proves that no
- * order exists.
+ * Only if both are possible does the search choose. When a choice leads to a contradiction, the search undoes that
+ * choice and all later ones (backjumping). A contradiction that depends on no choice proves that no order exists.
  */
 public final class OrderSearch {
     /** A choice, with the number of edges before it and the alternative edge that was not taken. */
@@ -66,7 +65,7 @@ public final class OrderSearch {
     /** The conflicts that need a choice, unless another choice has resolved them. */
     private final Set<Open> open = new LinkedHashSet<>();
 
-    /** Classify each edge as coming from time, from a read, or from an antidependency. */
+    /** These sets classify each edge as a time constraint, a read dependency or an antidependency. */
     private final BitSet timeEdges = new BitSet();
 
     private final BitSet readEdges = new BitSet();
@@ -274,7 +273,10 @@ public final class OrderSearch {
         return decide(place, first, begin, second, other, choose);
     }
 
-    /** Explains why a write must lie between a read and its source, or returns null if only choices forced that. */
+    /**
+     * Explains why a write must lie between a read and the write that it saw. Returns null if that follows only from
+     * the search's own choices.
+     */
     private @Nullable Contradiction contradiction(int key, int reader, int source, int last) {
         if (!order.closes(reader, last)) {
             return null;

@@ -14,7 +14,7 @@ final class Points {
 
     final int size;
 
-    /** The read point of each transaction, or -1 if it did not take effect or need not have. */
+    /** The read point of each transaction, or -1 if the transaction can be left out of the order. */
     final int[] reads;
 
     /** The commit point of each transaction. */

@@ -28,7 +28,7 @@ public final class IsolationReport implements TransactionReport {
         this.text = new TransactionText(verdict.history());
         if (verdict.decision() == Decision.BROKEN) {
             collect(true);
-            if (shown.isEmpty()) { // no anomaly is forbidden by itself, so show all of them as leads
+            if (shown.isEmpty()) { // no single anomaly violates the level, so show all of them as hints
                 collect(false);
             }
         }

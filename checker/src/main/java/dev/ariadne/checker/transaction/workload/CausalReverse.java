@@ -57,7 +57,7 @@ final class CausalReverse {
                     Findings.place(read) + ": a read must return all values, not " + Findings.name(read.output()));
         }
         Set<@Nullable Object> seen = new LinkedHashSet<>(all);
-        Operation latest = null; // the last invoked of the writes that were seen
+        Operation latest = null; // of the writes that the read saw, the one that was invoked last
         for (Object value : seen) {
             Operation write = writes.get(value);
             if (write != null

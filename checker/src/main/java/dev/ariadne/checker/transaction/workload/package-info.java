@@ -1,4 +1,4 @@
-/** Checks for those of Jepsen's workloads that have their own invariant. */
+/** Checks for those Jepsen workloads that have an invariant of their own, such as the bank's constant total. */
 @NullMarked
 package dev.ariadne.checker.transaction.workload;
 
