@@ -9,7 +9,7 @@ public final class SpinningError extends Error {
 
     SpinningError(SimThread spinning) {
         super(
-                spinning.threads.owner.name() + ", thread " + spinning + " does not give way, at "
+                spinning.threads.owner.name() + ", thread " + spinning + " never yields, at "
                         + Stacks.place(spinning.thread()),
                 null,
                 false,
