@@ -46,9 +46,9 @@ class TicketTest {
         sim.heal();
         isHealed = true;
         sim.always(
-                "all are served",
+                "all clients are served",
                 sim.runUntil(() -> served.size() == CLIENTS, Duration.ofSeconds(30)),
-                () -> served + " alone");
+                () -> "only " + served + " were served");
         Set<Long> different = new HashSet<>(given);
         sim.always(
                 "no number twice",

@@ -79,11 +79,11 @@ public final class AppendWorkload {
     public void check() {
         sim.heal();
         isOver = true;
-        sim.always("all clients end", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
+        sim.always("all clients finish", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
         sim.machine("reader").run(this::read);
         sim.runUntil(() -> problem().isEmpty(), PATIENCE);
-        sim.always("what was acknowledged stays", problem().isEmpty(), this::problem);
-        sim.sometimes("much is added", lists.get(0).size() > 50);
+        sim.always("acknowledged texts survive", problem().isEmpty(), this::problem);
+        sim.sometimes("more than 50 texts are added", lists.get(0).size() > 50);
     }
 
     private void read() throws InterruptedException {
@@ -114,7 +114,7 @@ public final class AppendWorkload {
         }
         List<String> list = all.get(0);
         if (new HashSet<>(list).size() < list.size()) {
-            return "something is there twice";
+            return "a text occurs twice";
         }
         for (List<String> some : acknowledged.values()) {
             List<String> left = new ArrayList<>(list);
@@ -123,7 +123,7 @@ public final class AppendWorkload {
             missing.removeAll(new HashSet<>(list));
             if (!left.equals(some)) {
                 return missing.isEmpty()
-                        ? "not in order"
+                        ? "the texts are out of order"
                         : missing.size() + " of " + some.size() + " missing: " + missing;
             }
         }

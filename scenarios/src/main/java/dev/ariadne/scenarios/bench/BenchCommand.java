@@ -162,10 +162,10 @@ public final class BenchCommand implements Callable<Integer> {
         }
         MachineBench.Measured measured = bench.measure(seeds, quick ? 3 : seeds);
         out.printf(Locale.ROOT, "%n%-52s %12s%n", "machines (ZooKeeper " + ZooKeeper.USUAL_VERSION + ")", "median");
-        print(out, "switches of threads a CPU-second", measured.switches());
+        print(out, "thread switches/CPU-s", measured.switches());
         print(out, "simulated s/CPU-s, three servers, idle", measured.idleSeconds());
         print(out, "simulated s/CPU-s, three servers, three clients", measured.busySeconds());
-        print(out, "seeds/CPU-h, a minute of these from the start", measured.seedsPerHour());
+        print(out, "seeds/CPU-h, start-up and one busy minute", measured.seedsPerHour());
     }
 
     private void print(PrintWriter out, String what, double figure) {

@@ -108,13 +108,13 @@ final class CheckerTable {
         families.add(new Family(
                 "unique values, 10 clients", "register", tenfold, length -> SyntheticHistory.register(length, 10)));
         families.add(new Family(
-                "the same with a stale read",
+                "unique values, 10 clients, one stale read",
                 "register",
                 tenfold,
                 length -> SyntheticHistory.register(length, 10).withStaleRead()));
         for (int crashed : List.of(0, 10, 100)) {
             families.add(new Family(
-                    "5 values, 10 clients, crashed: " + crashed,
+                    "5 values, 10 clients, indeterminate: " + crashed,
                     "register",
                     List.of(1_000, 10_000, 100_000),
                     length ->

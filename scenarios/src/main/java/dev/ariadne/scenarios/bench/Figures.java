@@ -12,6 +12,11 @@ import java.util.Map;
 
 /** Named benchmark results, for comparison with earlier results in a file. Each line has a name, a tab and a value. */
 final class Figures {
+    /** The current names of results that earlier versions saved under other names. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "switches of threads a CPU-second", "thread switches/CPU-s",
+            "seeds/CPU-h, a minute of these from the start", "seeds/CPU-h, start-up and one busy minute");
+
     private final Map<String, Double> all = new LinkedHashMap<>();
 
     void add(String name, double figure) {
@@ -34,8 +39,9 @@ final class Figures {
         Map<String, Double> kept = new LinkedHashMap<>();
         for (String line : Files.readAllLines(file)) {
             int tab = line.indexOf('\t');
+            String name = line.substring(0, Math.max(0, tab));
             try {
-                kept.put(line.substring(0, Math.max(0, tab)), Double.valueOf(line.substring(tab + 1)));
+                kept.put(RENAMED.getOrDefault(name, name), Double.valueOf(line.substring(tab + 1)));
             } catch (NumberFormatException e) {
                 throw new IOException(file + " contains a line that is not a benchmark result: " + line, e);
             }
@@ -44,7 +50,7 @@ final class Figures {
     }
 
     private void print(Map<String, Double> before, Path file, PrintWriter out) {
-        out.printf(Locale.ROOT, "%n%-40s %14s %14s %8s%n", "compared with " + file, "then", "now", "change");
+        out.printf(Locale.ROOT, "%n%-40s %14s %14s %8s%n", "compared with " + file, "before", "now", "change");
         all.forEach((name, now) -> {
             Double then = before.get(name);
             if (then != null) {

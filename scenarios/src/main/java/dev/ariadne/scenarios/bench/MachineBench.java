@@ -77,7 +77,7 @@ final class MachineBench {
                     Machine machine = playing.machine("turns");
                     machine.main(TakingTurns.class.getName(), Integer.toString(TURNS));
                     playing.runFor(Duration.ofMinutes(10));
-                    playing.always("Over", !machine.isUp(), () -> "it still runs");
+                    playing.always("Over", !machine.isUp(), () -> "the program did not finish");
                 },
                 seed,
                 Budget.USUAL,

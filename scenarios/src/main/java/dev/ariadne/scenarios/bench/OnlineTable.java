@@ -50,7 +50,7 @@ final class OnlineTable {
      * prints the memory that a long history retains.
      */
     void print(boolean quick) {
-        out.printf(Locale.ROOT, "%n%-58s %10s %16s%n", "online", "events", "each");
+        out.printf(Locale.ROOT, "%n%-58s %10s %16s%n", "online checker", "events", "per event");
         OnlineChecker first = new OnlineChecker(Models.keyValue(), STEP_BUDGET); // JIT warm-up
         run(first, events(SyntheticHistory.store(OPERATIONS, 10).withKeys(10)));
         for (int clients : new int[] {10, 30}) {
@@ -73,7 +73,7 @@ final class OnlineTable {
                 .withCrashedWrites(crashed));
         String name = String.format(
                 Locale.ROOT,
-                "%d clients, keys: %d, %s, lost answers: %d",
+                "%d clients, keys: %d, %s, indeterminate: %d",
                 clients,
                 keys,
                 values == 0 ? "unique values" : values + " values",
@@ -85,7 +85,7 @@ final class OnlineTable {
             long begin = threads.getCurrentThreadCpuTime();
             judged = run(checker, events);
             samples[i] = (threads.getCurrentThreadCpuTime() - begin) / (double) judged;
-            Verify.verify(checker.answer() != Answer.NOT_LINEARIZABLE, "wrong about %s", name);
+            Verify.verify(checker.answer() != Answer.NOT_LINEARIZABLE, "wrong verdict for %s", name);
         }
         Arrays.sort(samples);
         out.printf(
@@ -94,7 +94,7 @@ final class OnlineTable {
                 name,
                 judged,
                 samples[SAMPLES / 2],
-                judged < events.size() ? "  then unknown" : "");
+                judged < events.size() ? "  (then undecided)" : "");
         out.flush();
     }
 
@@ -105,7 +105,7 @@ final class OnlineTable {
         OnlineChecker checker = new OnlineChecker(Models.keyValue(), STEP_BUDGET_TO_REMEMBER);
         run(checker, events);
         long after = heapUsed();
-        Verify.verify(checker.answer() == Answer.LINEARIZABLE, "wrong about a long history");
+        Verify.verify(checker.answer() == Answer.LINEARIZABLE, "wrong verdict for a long history");
         out.printf(
                 Locale.ROOT,
                 "%-58s %,10d %12.0f KiB%n",

@@ -110,7 +110,7 @@ record Restart(long up, long read, long led, long served) {
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "processes up after %.2f s, disks read after %.2f s, a leader after %.2f s, the first put answered after %.2f s",
+                "processes started after %.2f s, disks read after %.2f s, leader elected after %.2f s, first put acknowledged after %.2f s",
                 up / 1e9,
                 read / 1e9,
                 led / 1e9,

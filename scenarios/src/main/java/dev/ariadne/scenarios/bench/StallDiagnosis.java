@@ -24,11 +24,11 @@ final class StallDiagnosis {
     /** Returns the likely cause of a wait. */
     String cause(TimeInterval wait) {
         if (2 * wait.covered(pauses.getOrDefault(leader, List.of())) >= wait.nanos()) {
-            return "during most of which the leader's JVM paused";
+            return "mostly during a pause of the leader's JVM";
         }
         boolean isBesideSnapshot =
                 snapshots.values().stream().flatMap(List::stream).anyMatch(wait::meets);
-        return isBesideSnapshot ? "during a snapshot" : "for neither of these reasons";
+        return isBesideSnapshot ? "during a snapshot" : "with no known cause";
     }
 
     /** Describes each node's pauses and snapshots during a wait. */

@@ -108,7 +108,7 @@ public final class StoreBench {
         raw();
         Optional<String> etcd = EtcdCluster.version();
         out.println(etcd.map(version -> "etcd " + version + ", over gRPC and through its JSON gateway over HTTP/1.1")
-                .orElse("no etcd on the path"));
+                .orElse("etcd is not on the PATH, so only our store is measured"));
         out.flush();
         for (int round = 1; round <= options.rounds; round++) {
             round(round, etcd.isPresent());
@@ -148,7 +148,7 @@ public final class StoreBench {
             load.run(options.nanos());
             out.printf(
                     Locale.ROOT,
-                    "the load generator, %d clients of a server that does nothing: %,.0f/s%n",
+                    "load generator alone (%d clients, no-op server): %,.0f/s%n",
                     RAW_CLIENTS,
                     load.run(options.nanos()).perSecond());
         }

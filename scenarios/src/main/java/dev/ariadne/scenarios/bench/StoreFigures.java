@@ -83,7 +83,7 @@ final class StoreFigures {
         if (ours != null) {
             out.printf(
                     Locale.ROOT,
-                    "%np50 of %s %s with %d client / two syncs of three writers: %s%n",
+                    "%np50 of %s %s with %d client, divided by the time of two syncs with three concurrent writers: %s%n",
                     what.store,
                     what.operation,
                     what.clients,

@@ -87,7 +87,7 @@ public final class StoreSoak {
             }
             print(logs, cluster);
             print(begun, new StallDiagnosis((int) leader.value(), logs, disks));
-            out.printf(Locale.ROOT, "disks at most %,d MiB, all together%n", disks.bytesMax() >> 20);
+            out.printf(Locale.ROOT, "peak disk use of all nodes: %,d MiB%n", disks.bytesMax() >> 20);
             restart(cluster);
         }
     }
@@ -167,7 +167,7 @@ public final class StoreSoak {
         for (Map.Entry<Integer, JvmLog> log : logs.entrySet()) {
             out.printf(
                     Locale.ROOT,
-                    "node %d: heap at most %d MiB of 512, after a collection %d MiB; all memory %d MiB; longest pause %.1f ms%n",
+                    "node %d: heap at most %d MiB of 512, after a collection %d MiB; peak process memory %d MiB; longest pause %.1f ms%n",
                     log.getKey(),
                     log.getValue().usedMiBMax(),
                     log.getValue().leftMiBMax(),
@@ -208,7 +208,7 @@ public final class StoreSoak {
         }
         long start = System.nanoTime();
         cluster.startAll();
-        out.println("all killed and started: "
+        out.println("restart after killing all nodes: "
                 + Restart.watch(start, cluster.servers().values()));
         out.flush();
     }

@@ -82,7 +82,7 @@ final class TransactionTable {
         out.printf(
                 Locale.ROOT,
                 "%-44s %,12d %9.1f ms %9.1f ms %8s %10s%n",
-                skew ? "strictly serializable but for a write skew" : "strictly serializable",
+                skew ? "strictly serializable except one write skew" : "strictly serializable",
                 size.transactions,
                 FirstCheck.millis(size.transactions, skew),
                 median / 1e6,

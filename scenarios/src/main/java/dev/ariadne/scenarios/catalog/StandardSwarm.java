@@ -69,7 +69,7 @@ public final class StandardSwarm {
     private static List<TimedOperation> operations(long seed, int seconds, long duration) {
         int count = OPERATIONS_PER_MINUTE * seconds / 60;
         List<TimedOperation> drawn = OperationMix.draw(seed, CLIENTS, duration, MEAN_PAUSE_NANOS);
-        verify(drawn.size() >= count, "%s operations drawn, %s needed", drawn.size(), count);
+        verify(drawn.size() >= count, "generated %s operations, but %s are needed", drawn.size(), count);
         return IntStream.range(0, count)
                 .mapToObj(i -> drawn.get((int) ((long) i * drawn.size() / count)))
                 .toList();

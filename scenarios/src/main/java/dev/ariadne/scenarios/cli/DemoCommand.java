@@ -47,12 +47,14 @@ public class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--nodes",
+            paramLabel = "N",
             defaultValue = "3",
             description = "Number of nodes, from 1 to 7. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(
             names = "--data",
+            paramLabel = "DIR",
             description = "Keep the nodes' data in this directory, and resume from it. Default: a temporary directory.")
     private @Nullable Path data;
 
@@ -68,12 +70,14 @@ public class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--port",
+            paramLabel = "PORT",
             defaultValue = "0",
             description = "Loopback port of the web page. Default: any free port.")
     private int port;
 
     @Option(
             names = "--export",
+            paramLabel = "DIR",
             description = "On exit, write history.edn and faults.plan to this directory, for 'check' and 'replay "
                     + "--plan'.")
     private @Nullable Path export;

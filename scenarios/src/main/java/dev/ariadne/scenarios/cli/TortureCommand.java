@@ -47,21 +47,24 @@ final class TortureCommand implements Callable<Integer> {
 
     @Option(
             names = "--time",
+            paramLabel = "DURATION",
             defaultValue = "1m",
             description = "Duration of the run, such as 90s, 10m or 2h. Default: 1m.")
     private String time = "1m";
 
     @Option(
             names = "--nodes",
+            paramLabel = "N",
             defaultValue = "3",
             description = "Number of nodes, from 3 to 7. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
-    @Option(names = "--seed", description = "Seed of the fault schedule. Default: random.")
+    @Option(names = "--seed", paramLabel = "SEED", description = "Seed of the fault schedule. Default: random.")
     private @Nullable Long seed;
 
     @Option(
             names = "--out",
+            paramLabel = "DIR",
             description = "New or empty directory for the history and the fault plan. After a failure it also keeps the"
                     + " nodes' files. Default: torture-SEED.")
     private @Nullable Path out;
@@ -69,9 +72,9 @@ final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Inject only these kinds of fault: kill-leader, kill-minority, kill-all, pause-leader, "
-                    + "pause-minority, isolate-leader, partition, one-way, slow-links, wrong-clocks, skipped-clock,"
-                    + " full-disk, rolling-restart, replace.")
+            paramLabel = "KIND",
+            completionCandidates = Torture.FaultNames.class,
+            description = "Inject only these kinds of fault: ${COMPLETION-CANDIDATES}.")
     private @Nullable List<String> only;
 
     @Option(

@@ -55,7 +55,7 @@ final class DeterminismCheck {
             }
         }
         if (different.isEmpty()) {
-            say("  %-36s the same", how);
+            say("  %-36s identical", how);
             return;
         }
         differences += different.size();
@@ -79,7 +79,7 @@ final class DeterminismCheck {
 
     /** Returns true if no run differed. */
     boolean end() {
-        say("%s", differences == 0 ? "nothing differs" : "NOT deterministic");
+        say("%s", differences == 0 ? "all runs are identical" : "NOT deterministic");
         return differences == 0;
     }
 

@@ -38,16 +38,16 @@ public final class ProveCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
-    @Parameters(index = "0", arity = "0..1", defaultValue = "swarm", description = "Scenario to run (default: swarm).")
+    @Parameters(index = "0", paramLabel = "SCENARIO", arity = "0..1", defaultValue = "swarm", description = "Scenario to run (default: swarm).")
     private String scenario = "swarm";
 
-    @Option(names = "--seeds", defaultValue = "1000", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "N", defaultValue = "1000", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--from", paramLabel = "SEED", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(names = "--jvm", paramLabel = "HOME", description = "Also compare with the JDK in this directory.")
@@ -74,7 +74,7 @@ public final class ProveCommand implements Callable<Integer> {
             DeterminismCheck proof = new DeterminismCheck(here, new Seeds(from, seeds, false), threads, progress, out);
             out.printf(Locale.ROOT, "%s, %s%n", scenario, proof.begin());
             proof.compare("again", here, false, threads);
-            proof.compare("the other way round, one at a time", here, true, 1);
+            proof.compare("in reverse order, one at a time", here, true, 1);
             proof.compare("in a fresh JVM", fresh, false, threads);
             if (other != null) {
                 proof.compare("on " + jvm, other, false, threads);

@@ -21,8 +21,8 @@ public enum EmbeddedStore {
     H2(
             "H2",
             "2.6.260",
-            "as it comes",
-            "a power failure may take a bit more than the last second",
+            "default settings",
+            "a power failure may lose the commits of about the last second",
             List.of("Sql", "H2"),
             "com.h2database:h2"),
     HSQLDB(
@@ -47,12 +47,12 @@ public enum EmbeddedStore {
             List.of("Lucene"),
             "org.apache.lucene:lucene-core"),
     MAPDB("MapDB", "3.1.0", "transactionEnable", "a commit survives a crash", List.of("MapDb"), "org.mapdb:mapdb"),
-    MVSTORE("H2 MVStore", "2.6.260", "commit", "only what was synced is safe", List.of("MvStore"), "com.h2database:h2"),
+    MVSTORE("H2 MVStore", "2.6.260", "commit", "only synced commits are durable", List.of("MvStore"), "com.h2database:h2"),
     MVSTORE_SYNC(
             "H2 MVStore",
             "2.6.260",
             "commit and sync",
-            "what was synced is safe",
+            "synced commits are durable",
             List.of("MvStore", "SyncedMvStore"),
             "com.h2database:h2"),
     XODUS(
@@ -85,7 +85,7 @@ public enum EmbeddedStore {
         return Arrays.stream(values())
                 .filter(store -> store.text().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no store '" + name + "', only "
+                .orElseThrow(() -> new IllegalArgumentException("unknown store '" + name + "'; the stores are "
                         + Arrays.stream(values()).map(EmbeddedStore::text).collect(Collectors.joining(", "))));
     }
 

@@ -137,7 +137,7 @@ public final class PowerLoss {
         }
 
         private void opens() {
-            sim.always("Opens", sim.runUntil(() -> isOpen, PATIENCE), () -> title + " does not open, and says " + said);
+            sim.always("Opens", sim.runUntil(() -> isOpen, PATIENCE), () -> title + " does not open; its last output was: " + said);
         }
 
         private void heard(String line) {
@@ -151,11 +151,11 @@ public final class PowerLoss {
                     promised.add(sim.world().now());
                     machine.property("promised", Integer.toString(promised.size()));
                 }
-                case "damaged" -> sim.always("Keeps", false, () -> title + " damaged commit " + words[1]);
+                case "damaged" -> sim.always("Keeps", false, () -> title + " corrupted commit " + words[1]);
                 case "lost" -> lost(Integer.parseInt(words[1]), Integer.parseInt(words[3]));
                 case "failed" -> {
-                    String what = isOpen ? " fails while it writes" : " does not open";
-                    String with = safe == 0 ? ": " : " with " + safe + " commits that had outlived a power failure: ";
+                    String what = isOpen ? " fails while writing" : " does not open";
+                    String with = safe == 0 ? ": " : " with " + safe + " commits that had survived an earlier power failure: ";
                     sim.always(isOpen ? "Works" : "Opens", false, () -> title + what + with + line.substring(7));
                 }
                 default -> said = line;
@@ -170,7 +170,7 @@ public final class PowerLoss {
             String when = ", the first " + millis + " ms before the power failed";
             sim.always("Keeps", count == last.size(), () -> title + " " + what + " and kept later ones" + when);
             sim.always("Keeps", millis < mayLose.toMillis(), () -> title + " " + what + when);
-            announced = what + " as announced" + when;
+            announced = what + ", which its documentation permits" + when;
             last.clear();
             machine.property("promised", Integer.toString(promised.size()));
         }

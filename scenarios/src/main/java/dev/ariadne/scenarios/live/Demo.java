@@ -142,7 +142,7 @@ public final class Demo implements Closeable {
         return switch (words[0]) {
             case "add" ->
                 await(
-                        membershipExecutor.submit(() -> "node " + nemesis.add() + " was added, and votes"),
+                        membershipExecutor.submit(() -> "node " + nemesis.add() + " was added and is a voter"),
                         "adding a node");
             case "remove" -> remove(node(argument));
             case "tour" -> tour();
@@ -353,7 +353,7 @@ public final class Demo implements Closeable {
         NodeStatus.leader(statuses.values()).map(statuses::get).ifPresent(leader -> {
             if (leader.term() > leaderTerm) {
                 if (leaderTerm > 0) {
-                    tell("node " + leader.id() + " was elected, in term " + leader.term());
+                    tell("node " + leader.id() + " was elected in term " + leader.term());
                 }
                 leaderTerm = leader.term();
             }

@@ -107,7 +107,7 @@ final class FaultInjector {
             }
             case FULL_DISK -> {
                 nemesis.fill(diskOf, verifyNotNull(disk));
-                return names(Set.of(diskOf)) + (noticed() ? ", which notices" : "");
+                return names(Set.of(diskOf)) + (noticed() ? ", which reports the full disk" : "");
             }
             case ROLLING_RESTART -> {
                 for (int id : cluster.members()) {
@@ -167,7 +167,7 @@ final class FaultInjector {
         List<Direction> directions = new ArrayList<>(LiveNemesis.directions(cluster.members()));
         directions.removeIf(direction -> (deaf ? direction.to() : direction.from()) != target);
         nemesis.cut(directions);
-        return "node " + target + (deaf ? " hears nothing" : " is not heard");
+        return "node " + target + (deaf ? " cannot receive" : " cannot send");
     }
 
     private String letDrift(Set<Integer> targets) throws IOException {

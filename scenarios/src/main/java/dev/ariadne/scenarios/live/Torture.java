@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,14 @@ public final class Torture implements Closeable {
             @Nullable List<String> strikes,
             long backNanos,
             boolean plant) {}
+
+    /** The names of all fault kinds, as {@link Options#strikes} accepts them. */
+    public static final class FaultNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(TortureFault.values()).map(TortureFault::text).iterator();
+        }
+    }
 
     /** Two election timeouts. One timeout is 10 to 19 ticks of 100 ms. */
     public static final long BACK_NANOS = Duration.ofMillis(3_800).toNanos();
@@ -165,7 +175,7 @@ public final class Torture implements Closeable {
                 Arrays.stream(TortureFault.values()).map(TortureFault::text).toList(),
                 asked);
         if (cluster.proxy() == null && strikes.removeIf(TortureFault::needsLinks)) {
-            skipped.add("partitions and slow links: this machine has no loopback addresses but 127.0.0.1");
+            skipped.add("partitions and slow links: this computer has no loopback address other than 127.0.0.1");
         }
         if (strikes.contains(TortureFault.FULL_DISK)) {
             mountDisk(strikes);
@@ -206,8 +216,8 @@ public final class Torture implements Closeable {
         String met = targets.isEmpty() ? "" : ", " + targets;
         tell(strike.summary()
                 + met
-                + (during.isEmpty() ? "" : "; service back after " + during)
-                + (after.isEmpty() ? "" : "; over, and back after " + after));
+                + (during.isEmpty() ? "" : "; recovered in " + during)
+                + (after.isEmpty() ? "" : "; after healing, in " + after));
     }
 
     /** Waits for the service to recover, given that a healthy quorum exists since {@code healthyNanos}. */
@@ -282,7 +292,7 @@ public final class Torture implements Closeable {
     private static String inWords(LiveHistory.Tally tally) {
         return String.format(
                 Locale.ROOT,
-                "%,d operations (%,d refused, %,d of unknown outcome)",
+                "%,d operations (%,d rejected, %,d indeterminate)",
                 tally.done() + tally.refused() + tally.unknown(),
                 tally.refused(),
                 tally.unknown());
@@ -330,21 +340,21 @@ public final class Torture implements Closeable {
     private void summarize() {
         List<Long> times = recovery.all();
         if (!times.isEmpty()) {
-            out.accept("service back with a healthy quorum, " + times.size() + " times: median "
+            out.accept("recovery time with a healthy quorum (" + times.size() + " measurements): median "
                     + Recovery.seconds(times.get(times.size() / 2)) + ", worst "
-                    + Recovery.seconds(times.get(times.size() - 1)) + "; at most "
-                    + Recovery.seconds(options.backNanos()) + " is allowed"
-                    + (options.backNanos() == BACK_NANOS ? ", two election timeouts" : ""));
+                    + Recovery.seconds(times.get(times.size() - 1)) + "; the limit is "
+                    + Recovery.seconds(options.backNanos())
+                    + (options.backNanos() == BACK_NANOS ? " (two election timeouts)" : ""));
         }
         out.accept("faults: "
                 + done.entrySet().stream()
                         .map(each -> each.getValue() + " × " + each.getKey().summary())
                         .collect(Collectors.joining(", ")));
-        out.accept("kept: " + options.out()
+        out.accept("saved in " + options.out()
                 + ": history.edn for 'check --model key-value', faults.plan for 'replay --plan'"
                 + (failure == null
                         ? ""
-                        : ", nodes with their logs and data, report.html if the history is not linearizable"));
+                        : ", the nodes' logs and data, and report.html if the history is not linearizable"));
     }
 
     /** Stops all processes, and deletes their data if the run passed. */

@@ -6,18 +6,18 @@ import java.util.Locale;
 enum TortureFault {
     KILL_LEADER("kill -9 of the leader"),
     KILL_MINORITY("kill -9 of a minority"),
-    KILL_ALL("kill -9 of all"),
+    KILL_ALL("kill -9 of all nodes"),
     PAUSE_LEADER("pause of the leader"),
     PAUSE_MINORITY("pause of a minority"),
-    ISOLATE_LEADER("the leader cut off"),
-    PARTITION("a minority cut off"),
-    ONE_WAY("links cut one way"),
+    ISOLATE_LEADER("isolation of the leader"),
+    PARTITION("isolation of a minority"),
+    ONE_WAY("one-way partition"),
     SLOW_LINKS("delayed and throttled links"),
     WRONG_CLOCKS("drifting clocks"),
-    SKIPPED_CLOCK("a clock that skips ahead"),
-    FULL_DISK("a full disk"),
-    ROLLING_RESTART("a rolling restart"),
-    REPLACE("a member replaced");
+    SKIPPED_CLOCK("clock jump"),
+    FULL_DISK("full disk"),
+    ROLLING_RESTART("rolling restart"),
+    REPLACE("replacement of a member");
 
     private final String summary;
 

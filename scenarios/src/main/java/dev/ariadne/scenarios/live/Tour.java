@@ -23,8 +23,8 @@ final class Tour {
             powerLoss();
             show(
                     demo.isLinearizable()
-                            ? "That was the tour. Nothing acknowledged was lost. Now break it yourself."
-                            : "That was the tour, and something was lost.");
+                            ? "The tour is over, and no acknowledged write was lost. Now try to break the cluster yourself."
+                            : "The tour is over, and the history check failed.");
         } catch (IllegalArgumentException e) {
             demo.tell("the tour ends: " + e.getMessage());
         } catch (InterruptedException e) {

@@ -236,7 +236,7 @@ final class ElectionOracle {
     void higherTermSeen(int node, Message message) {
         boolean asks = message instanceof RequestVote request && request.isPreVote();
         boolean grants = message instanceof RequestVoteResponse answer && answer.preVote() && answer.granted();
-        view.require(!asks && !grants, "PreVote", node, "takes over the term of %s", message);
+        view.require(!asks && !grants, "PreVote", node, "adopts the term of %s", message);
     }
 
     void grantingPreVote(int node, RequestVoteResponse answer) {

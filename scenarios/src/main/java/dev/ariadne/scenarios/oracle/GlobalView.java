@@ -166,7 +166,7 @@ final class GlobalView {
     }
 
     private void cannotRecover(int node, IOException e) {
-        report("Recovery", node, "after a power failure now, recovery would say: " + e.getMessage());
+        report("Recovery", node, "after a power failure now, recovery would fail: " + e.getMessage());
     }
 
     /** Returns the durable state of the member's incarnation that is listed in the leader's address book. */

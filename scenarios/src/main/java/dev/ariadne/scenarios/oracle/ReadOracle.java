@@ -37,7 +37,7 @@ final class ReadOracle {
                 applied >= committed,
                 "FreshRead",
                 node,
-                "serves a read from entry %s, %s was committed when it was asked",
+                "serves a read from entry %s, but %s was committed before the read was requested",
                 applied,
                 committed);
     }

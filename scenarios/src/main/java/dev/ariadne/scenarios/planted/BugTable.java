@@ -12,7 +12,7 @@ final class BugTable {
     private BugTable() {}
 
     static void head(PrintWriter out) {
-        line(out, "change", "rows", "scenario", "found", "median", "first oracle", "right reason");
+        line(out, "change", "rows", "scenario", "found", "median", "first oracle", "expected oracle");
     }
 
     static void line(PrintWriter out, PlantedBugResult caught) {
@@ -57,7 +57,7 @@ final class BugTable {
     /** Prints a Markdown table. */
     static void markdown(PrintWriter out, List<PlantedBugResult> all) {
         out.println(
-                "| change | rows | what is different | scenario | found | median seed | first oracle | right reason |");
+                "| change | rows | what is different | scenario | found | median seed | first oracle | expected oracle |");
         out.println("|---|---|---|---|---:|---:|---|---|");
         for (PlantedBugResult caught : all) {
             PlantedBug bug = caught.bug();

@@ -24,19 +24,19 @@ public final class HuntCommand implements Callable<Integer> {
     /** The prefix of each result line. */
     static final String ANSWER = "range: ";
 
-    @Parameters(index = "0", description = "Which scenario.")
+    @Parameters(index = "0", description = "Scenario to run.")
     private String scenario = "swarm";
 
-    @Option(names = "--ranges", required = true, description = "How many ranges.")
+    @Option(names = "--ranges", required = true, description = "Number of seed ranges.")
     private int ranges;
 
-    @Option(names = "--seeds", required = true, description = "How many seeds in each.")
+    @Option(names = "--seeds", required = true, description = "Number of seeds in each range.")
     private long seeds;
 
-    @Option(names = "--ignore", split = ",", description = "Oracles whose complaints do not count.")
+    @Option(names = "--ignore", split = ",", description = "Oracles whose failures are ignored.")
     private List<String> ignored = new ArrayList<>();
 
-    @Option(names = "--jobs", description = "How many at a time (default: one a processor).")
+    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Spec

@@ -129,7 +129,7 @@ record PlantedBug(
     private static String required(Path file, String text, String name) {
         return field(text, name)
                 .orElseThrow(
-                        () -> new UsageException(file + ": no line '" + name + ": …' in front of the first change"));
+                        () -> new UsageException(file + ": the line '" + name + ": …' is missing before the first change"));
     }
 
     private static List<String> list(String text, String name) {

@@ -58,7 +58,7 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
     }
 
     /** Returns the number of ranges in which an expected oracle failed. */
-    long rightly() {
+    long foundAsExpected() {
         List<String> expected = bug.kind() == Kind.LEAK ? List.of(BugHunt.PROOF) : bug.expected();
         return ranges.stream()
                 .filter(first -> expected.contains(first.oracle()))
@@ -67,7 +67,7 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
 
     /** Returns whether this is the expected result for the change. */
     boolean isAsExpected() {
-        return bug.kind() == Kind.BENIGN ? found() == 0 : rightly() > 0;
+        return bug.kind() == Kind.BENIGN ? found() == 0 : foundAsExpected() > 0;
     }
 
     /**
@@ -103,13 +103,13 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
     /** Describes in a word or two whether an expected oracle found the bug. */
     String verdict() {
         if (bug.kind() == Kind.BENIGN) {
-            return found() == 0 ? "rightly" : "false alarm";
+            return found() == 0 ? "passes" : "false alarm";
         } else if (found() == 0) {
             return "not found";
-        } else if (rightly() == found()) {
+        } else if (foundAsExpected() == found()) {
             return "yes";
         }
         String expected = "not by " + Joiner.on(" or ").join(bug.expected());
-        return rightly() == 0 ? expected : rightly() + " of " + found() + " times";
+        return foundAsExpected() == 0 ? expected : foundAsExpected() + " of " + found() + " times";
     }
 }

@@ -37,7 +37,7 @@ final class SavedPlanCheck {
         }
         for (int fault = 1; fault < failed.size(); fault++) {
             if (!failed.get(fault).isEmpty()) {
-                return "fails " + failed.get(fault) + " without its fault " + fault + " too";
+                return "fails " + failed.get(fault) + " even without its fault " + fault;
             }
         }
         return null;

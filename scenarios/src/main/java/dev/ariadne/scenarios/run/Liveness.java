@@ -66,7 +66,7 @@ final class Liveness {
         }
         List<Integer> core = isCore ? drawCore() : cluster.nodes();
         if (core.size() < cluster.nodes().size()) {
-            checkCore(core);
+            checkQuorum(core);
         }
         if (oracles.violation() == null) {
             checkAll();
@@ -101,12 +101,12 @@ final class Liveness {
         return core.stream().sorted().toList();
     }
 
-    private void checkCore(List<Integer> core) {
-        tell("all faults end within " + core);
+    private void checkQuorum(List<Integer> core) {
+        recordHealing("all faults end within " + core);
         counts.add(Count.CORES, 1);
         nemesis.healWithin(core);
         cutOff(core);
-        String failure = demand(core);
+        String failure = unmetRequirement(core);
         if (failure == null) {
             return;
         }
@@ -114,7 +114,7 @@ final class Liveness {
                 .filter(node -> !cluster.isLost(node))
                 .toList(); // a node may have rejected an old disk in the meantime
         if (oracles.isCore(left)) {
-            complain(failure + ", with " + core + " as a healthy core");
+            report(failure + ", with " + core + " as the healthy quorum");
         } else {
             counts.add(Count.CORES_OUTGROWN, 1); // the membership changed because a request was still in flight
         }
@@ -137,16 +137,16 @@ final class Liveness {
     }
 
     private void checkAll() {
-        tell("all faults end");
+        recordHealing("all faults end");
         for (int node : cluster.nodes()) {
             if (cluster.supervisor().process(node).disk().faults().isStalledForGood()) {
                 cluster.supervisor().crash(node, Crash.PROCESS_KILL);
             }
         }
         nemesis.heal();
-        String failure = demand(whole());
+        String failure = unmetRequirement(whole());
         if (failure != null) {
-            complainUnlessDamaged(failure);
+            reportUnlessCorrupted(failure);
         } else if (oracles.violation() == null) {
             rest();
         }
@@ -155,14 +155,14 @@ final class Liveness {
     /**
      * Describes the requirement that these nodes have not met by their deadline, or returns null if they have met all.
      */
-    private @Nullable String demand(List<Integer> nodes) {
-        long patience = patience();
-        if (!until.reached(() -> isSettled(nodes), now() + patience)) {
-            return "no agreement among the nodes " + patience / 1_000_000 + " ms after the last fault";
-        } else if (!probe(now() + patience)) {
-            return "clients have no answers " + patience / 1_000_000 + " ms after asking a healthy cluster";
-        } else if (!until.reached(() -> isSettled(nodes) && !isOnItsWay(nodes), now() + patience)) {
-            return "no agreement, or a configuration that nobody leaves, " + patience / 1_000_000
+    private @Nullable String unmetRequirement(List<Integer> nodes) {
+        long limitNanos = limitNanos();
+        if (!until.reached(() -> isSettled(nodes), now() + limitNanos)) {
+            return "no agreement among the nodes " + limitNanos / 1_000_000 + " ms after the last fault";
+        } else if (!probe(now() + limitNanos)) {
+            return "clients got no response from a healthy cluster within " + limitNanos / 1_000_000 + " ms";
+        } else if (!until.reached(() -> isSettled(nodes) && !isInJointConfiguration(nodes), now() + limitNanos)) {
+            return "the nodes still disagree, or are still in a joint configuration, " + limitNanos / 1_000_000
                     + " ms after the last operation";
         }
         return null;
@@ -192,11 +192,11 @@ final class Liveness {
         pass(timeout); // let messages in flight arrive
         oracles.restBegins();
         pass(4 * timeout);
-        if (!probe(now() + patience())) {
-            complainUnlessDamaged("a healthy cluster at rest leaves clients without answers");
+        if (!probe(now() + limitNanos())) {
+            reportUnlessCorrupted("clients got no response from a healthy, idle cluster");
         }
         pass(timeout); // wait for the snapshots that the next entry has triggered
-        until.reached(oracles::isUpToDate, now() + patience()); // a snapshot transfer may take long
+        until.reached(oracles::isUpToDate, now() + limitNanos()); // a snapshot transfer may take long
         oracles.restEnds();
     }
 
@@ -205,7 +205,7 @@ final class Liveness {
     }
 
     /** Returns a hundred election timeouts, plus the time that clients may still wait. */
-    private long patience() {
+    private long limitNanos() {
         return 100 * knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS)
                 + 2 * knobs.nanos(Knob.OPERATION_MILLIS);
     }
@@ -222,8 +222,8 @@ final class Liveness {
         for (NodeId member : first.node().configuration().members()) {
             int node = (int) member.value();
             KvServer server = cluster.server(node);
-            boolean isAsked = nodes.contains(node) && !cluster.isLost(node);
-            if (isAsked && (server == null || server.node().applied() != oracles.committed())) {
+            boolean isRequired = nodes.contains(node) && !cluster.isLost(node);
+            if (isRequired && (server == null || server.node().applied() != oracles.committed())) {
                 return false;
             }
         }
@@ -234,7 +234,7 @@ final class Liveness {
      * Returns whether the configuration is a joint one that the leader leaves automatically when it applies the next
      * entry.
      */
-    private boolean isOnItsWay(List<Integer> nodes) {
+    private boolean isInJointConfiguration(List<Integer> nodes) {
         KvServer first = cluster.mostAdvanced(nodes);
         return first != null && first.node().configuration().autoLeave();
     }
@@ -244,24 +244,24 @@ final class Liveness {
      * membership change has made a corrupted node a voter. If no disk has lost data, the report blames the operators'
      * requests.
      */
-    private void complainUnlessDamaged(String what) {
+    private void reportUnlessCorrupted(String what) {
         if (oracles.isCore(whole())) {
-            complain(what);
+            report(what);
         } else if (!cluster.isDamaged()) {
-            complain(what + "; no majority is left of those who vote, though enough machines are");
+            report(what + "; too few of the voters are left for a quorum, although enough machines are intact");
         } else {
             counts.add(Count.QUORUMS_DAMAGED, 1);
         }
     }
 
-    private void complain(String what) {
-        String standing = cluster.nodes().stream().map(this::standing).collect(Collectors.joining("; "));
+    private void report(String what) {
+        String state = cluster.nodes().stream().map(this::state).collect(Collectors.joining("; "));
         KvServer first = cluster.mostAdvanced(cluster.nodes());
         String voters = first == null ? "" : " in " + first.node().configuration();
-        oracles.report("Liveness", 0, what + ": committed " + oracles.committed() + voters + "; " + standing);
+        oracles.report("Liveness", 0, what + ": committed " + oracles.committed() + voters + "; " + state);
     }
 
-    private String standing(int node) {
+    private String state(int node) {
         KvServer server = cluster.server(node);
         if (server == null) {
             return "node " + node + " is down";
@@ -269,11 +269,11 @@ final class Liveness {
         Status status = server.node().status();
         return "node " + node + " " + status.role() + " in term "
                 + status.hardState().term()
-                + (status.leader() == null ? "" : " under " + status.leader()) + ", log to " + status.last()
+                + (status.leader() == null ? "" : " with leader " + status.leader()) + ", last entry " + status.last()
                 + ", applied " + status.applied();
     }
 
-    private void tell(String what) {
+    private void recordHealing(String what) {
         cluster.world().trace().record(now(), "heal", 0, 0, 0, what);
     }
 

@@ -53,7 +53,7 @@ public final class Reproduction {
         String faults = effects.entrySet().stream()
                 .map(fault -> fault.getValue().planned() + " " + fault.getKey())
                 .collect(Collectors.joining(", "));
-        return "drawn: " + (knobs.isEmpty() ? "the usual settings" : knobs) + "; faults: "
+        return "generated: " + (knobs.isEmpty() ? "default settings" : knobs) + "; faults: "
                 + (faults.isEmpty() ? "none" : faults);
     }
 

@@ -64,7 +64,7 @@ public record PlannedOperation(
         String[] words = line.split(" ", -1);
         checkArgument(
                 (words.length == 3 || words.length == 4) && words[0].startsWith("client="),
-                "an operation is 'client=N put|get|leased|delete|cas|revise KEY [VALUE]' or 'client=N range|stale|watch PREFIX', not '%s'",
+                "an operation must be 'client=N put|get|leased|delete|cas|revise KEY [VALUE]' or 'client=N range|stale|watch PREFIX', not '%s'",
                 line);
         try {
             return new PlannedOperation(

@@ -50,13 +50,13 @@ record EnsembleSettings(
 
     EnsembleSettings {
         Release.checkVersion(version);
-        checkArgument(servers >= 1 && servers <= 9, "servers are 1 to 9, not %s", servers);
-        checkArgument(clients >= 1 && clients <= 64, "clients are 1 to 64, not %s", clients);
-        checkArgument(calmMillis >= 0 && busyMillis >= 1, "%s ms of calm, %s ms of work", calmMillis, busyMillis);
-        checkArgument(tickMillis >= 10, "a tick is at least 10 ms, not %s", tickMillis);
-        checkArgument(snapCount >= 2, "snap-count is at least 2, not %s", snapCount);
+        checkArgument(servers >= 1 && servers <= 9, "servers must be between 1 and 9, not %s", servers);
+        checkArgument(clients >= 1 && clients <= 64, "clients must be between 1 and 64, not %s", clients);
+        checkArgument(calmMillis >= 0 && busyMillis >= 1, "calm-millis must be at least 0 and busy-millis at least 1, not %s and %s", calmMillis, busyMillis);
+        checkArgument(tickMillis >= 10, "tick-millis must be at least 10, not %s", tickMillis);
+        checkArgument(snapCount >= 2, "snap-count must be at least 2, not %s", snapCount);
         known = List.copyOf(known);
-        checkArgument(known.stream().noneMatch(String::isBlank), "a known violation needs a text");
+        checkArgument(known.stream().noneMatch(String::isBlank), "the text of a known violation must not be blank");
     }
 
     /** Returns the settings as the knobs of a plan. */
@@ -80,9 +80,9 @@ record EnsembleSettings(
     /** @throws IllegalArgumentException if a setting is unknown or has an invalid value */
     static EnsembleSettings fromText(Map<String, String> text) {
         text.keySet()
-                .forEach(name -> checkArgument(NAMES.contains(name), "there is no knob '%s', only %s", name, NAMES));
+                .forEach(name -> checkArgument(NAMES.contains(name), "unknown knob '%s'; the knobs are %s", name, NAMES));
         String version = text.get("version");
-        checkArgument(version != null, "a plan for ZooKeeper names its version");
+        checkArgument(version != null, "a plan for ZooKeeper must have the knob 'version'");
         return new EnsembleSettings(
                 version,
                 number(text, "servers", 3),
@@ -101,7 +101,7 @@ record EnsembleSettings(
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("knob " + name + " is a whole number, not '" + value + "'", e);
+            throw new IllegalArgumentException("knob " + name + " must be a whole number, not '" + value + "'", e);
         }
     }
 

@@ -42,7 +42,7 @@ record PlannedCall(
 
     PlannedCall {
         checkArgument(client >= 0, "client %s is negative", client);
-        checkArgument(node.matches("[a-z0-9-]+"), "'%s' is no name of letters, digits and '-'", node);
+        checkArgument(node.matches("[a-z0-9-]+"), "the znode name '%s' must consist of letters, digits and '-'", node);
         checkArgument(kind.writes() == (value != null), "%s with value %s", kind, value);
     }
 
@@ -57,7 +57,7 @@ record PlannedCall(
         String[] words = line.split(" ", -1);
         checkArgument(
                 (words.length == 3 || words.length == 4) && words[0].startsWith("client="),
-                "an operation is 'client=N create|set|cas|delete|read|look NODE [VALUE]', not '%s'",
+                "an operation must be 'client=N create|set|cas|delete|read|look NODE [VALUE]', not '%s'",
                 line);
         try {
             return new PlannedCall(

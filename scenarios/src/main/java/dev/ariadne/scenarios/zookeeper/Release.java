@@ -27,7 +27,7 @@ public final class Release {
     }
 
     static void checkVersion(String version) {
-        checkArgument(VERSION.matcher(version).matches(), "a version is written as 3.9.5, not '%s'", version);
+        checkArgument(VERSION.matcher(version).matches(), "the version must have the form 3.9.5, not '%s'", version);
     }
 
     /**

@@ -35,7 +35,7 @@ class StoreFiguresTest {
         add(put, 1_000, 2_000, 500);
         StringWriter text = new StringWriter();
         figures.printBySyncs(put, List.of(1.0, 1.0, 0.5), new PrintWriter(text));
-        assertThat(text.toString().strip()).endsWith("two syncs of three writers: 0.50 (0.50 0.25 2.00)");
+        assertThat(text.toString().strip()).endsWith("two syncs with three concurrent writers: 0.50 (0.50 0.25 2.00)");
     }
 
     @Test

@@ -45,14 +45,14 @@ class DeterminismCheckTest {
         DeterminismCheck proof = new DeterminismCheck(here, SEEDS, 2, new ProgressLine(10, out), out);
         proof.begin();
         proof.compare("again", there, true, 1);
-        assertThat(proof.end()).isEqualTo(said.toString().contains("nothing differs"));
+        assertThat(proof.end()).isEqualTo(said.toString().contains("all runs are identical"));
         return said.toString();
     }
 
     @Test
     void identical_runs_are_reported_as_identical() throws IOException {
         assertThat(compare(leakingAt(9_999), leakingAt(9_999)))
-                .containsSubsequence("again", "the same", "nothing differs");
+                .containsSubsequence("again", "identical", "all runs are identical");
     }
 
     @Test

@@ -130,7 +130,7 @@ class PowerLossTest {
     @Test
     void permitted_loss_does_not_end_the_run_before_the_last_power_loss() {
         Violation lost = requireNonNull(runs("Log", Duration.ofDays(1)).play(1, new Trace()));
-        assertThat(lost.detail()).contains(" commits as announced, the first ");
+        assertThat(lost.detail()).contains(" commits, which its documentation permits, the first ");
         assertThat(lost.at())
                 .isGreaterThan(Duration.ofSeconds(2L * PowerLoss.FAILURES).toNanos());
     }

@@ -60,7 +60,7 @@ class DemoPageTest {
             browser.click("kill-" + leader);
             eventually(browser, state(leader, "down"));
             eventually(browser, "document.querySelector('tr[data-role=leader]') !== null");
-            eventually(browser, text("#events", "was elected, in term"));
+            eventually(browser, text("#events", "was elected in term"));
             browser.click("kill-" + leader); // the button is now labelled Restart
             eventually(browser, state(leader, "up"));
 
@@ -76,7 +76,7 @@ class DemoPageTest {
 
             browser.click("add");
             eventually(browser, state(4, "up"));
-            eventually(browser, text("#events", "node 4 was added, and votes"));
+            eventually(browser, text("#events", "node 4 was added and is a voter"));
             browser.click("remove-" + leader);
             eventually(browser, "document.querySelector('tr[data-node=\"" + leader + "\"]') === null");
 

@@ -40,7 +40,7 @@ class TortureTest {
                 .as("%s", lines)
                 .isTrue();
         assertThat(lines).anyMatch(line -> line.contains("linearizable, and every key was read at the end"));
-        assertThat(lines).anyMatch(line -> line.startsWith("service back with a healthy quorum"));
+        assertThat(lines).anyMatch(line -> line.startsWith("recovery time with a healthy quorum"));
 
         History history = JepsenReader.read(directory.resolve("history.edn"), true);
         assertThat(history.operations()).hasSizeGreaterThan(100);

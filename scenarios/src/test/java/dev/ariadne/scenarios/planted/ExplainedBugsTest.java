@@ -33,11 +33,11 @@ class ExplainedBugsTest {
         lease-from-answer      | FreshRead       | is paused; LEADER in term 3; resumes
         last-entry-forgotten   | AckStays        | acknowledged 2/8, recovers 1/7; AppendEntries; loses power
         learners-keep-leader   | CheckQuorum     | LEADER in term 2; FAULT partition; cut off: Heartbeat
-        pre-vote-adopts-term   | PreVote         | takes over the term; PRE_CANDIDATE; campaign=PRE_ELECTION
+        pre-vote-adopts-term   | PreVote         | adopts the term; PRE_CANDIDATE; campaign=PRE_ELECTION
         quorum-index-unsorted  | DurableCommit   | durable on 3 of; operator; AppendEntriesResponse
         half-is-a-quorum       | PreVote         | would vote for it; operator change; RequestVoteResponse
         retry-applied-twice    | Answered        | client 1; KvRequest; AppendEntries
-        segments-sorted-as-text | Recovery       | recovery would say; syncs wal-9
+        segments-sorted-as-text | Recovery       | recovery would fail; syncs wal-9
         outdated-leader-ignored | Liveness       | no agreement among the nodes; CANDIDATE in term 3; all faults end
         """)
     @Tag("live")
@@ -103,7 +103,7 @@ class ExplainedBugsTest {
     @Test
     void passing_batch_is_quiet_by_default() {
         assertThat(fuzz("calm", "--seeds", "2")).hasSize(1).first().asString().endsWith("nothing found");
-        assertThat(fuzz("calm", "--seeds", "2", "--stats")).anyMatch(line -> line.contains("what happened"));
+        assertThat(fuzz("calm", "--seeds", "2", "--stats")).anyMatch(line -> line.contains("per seed"));
     }
 
     private static List<String> fuzz(String... options) {

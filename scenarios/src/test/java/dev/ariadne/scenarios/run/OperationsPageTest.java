@@ -57,7 +57,7 @@ class OperationsPageTest {
         CommandLine command = new CommandLine(new NodeCommand(Map.of())).setErr(new PrintWriter(err));
         command.execute("--config", file.toString(), "--print-config");
         assertThat(err.toString())
-                .as("only what the settings name is not there")
+                .as("only the files that the settings name are missing")
                 .contains(keys + "/");
     }
 

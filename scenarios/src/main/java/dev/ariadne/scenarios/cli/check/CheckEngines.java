@@ -52,7 +52,7 @@ public final class CheckEngines {
             }
         });
         if (engines.isEmpty()) {
-            throw new IllegalArgumentException("no engine '" + name + "'; there are " + String.join(", ", new Names()));
+            throw new IllegalArgumentException("unknown engine '" + name + "'; the engines are " + String.join(", ", new Names()));
         }
         return engines;
     }

@@ -48,21 +48,24 @@ import picocli.CommandLine.Spec;
 public final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
+            paramLabel = "N",
             defaultValue = "30000",
             description = "Total number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
     @Option(
             names = "--row",
+            paramLabel = "N",
             defaultValue = "100",
             description = "Number of seeds in a row (default: ${DEFAULT-VALUE}).")
     private long row;
 
-    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(
             names = "--results",
+            paramLabel = "DIR",
             defaultValue = "scenarios/target/campaign",
             description = "Directory for the finished rows (default: ${DEFAULT-VALUE}).")
     private Path results = Path.of("scenarios", "target", "campaign");
@@ -228,8 +231,8 @@ public final class CampaignCommand implements Callable<Integer> {
                 never.add(situation.text());
             }
         }
-        out.printf("%n  faults that changed something: %s%n", String.join(", ", felt));
-        out.printf("  situations never met: %s%n%n", never.isEmpty() ? "none" : String.join(", ", never));
+        out.printf("%n  faults that had an effect: %s%n", String.join(", ", felt));
+        out.printf("  situations never reached: %s%n%n", never.isEmpty() ? "none" : String.join(", ", never));
         List<String> failures = done.stream()
                 .flatMap(chunk -> chunk.failures().stream()
                         .map(failure -> chunk.scenario().text() + " " + failure))

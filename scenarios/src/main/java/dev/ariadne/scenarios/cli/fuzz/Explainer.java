@@ -153,7 +153,7 @@ final class Explainer {
         explanation.lines(Promises.of(again.oracle()), smallest, whole).forEach(out::println);
         out.println();
         out.println("replay: " + Launcher.command() + " replay --plan " + file);
-        out.println("draw:   " + Launcher.command() + " replay --plan " + file + " --html failure.html");
+        out.println("render: " + Launcher.command() + " replay --plan " + file + " --html failure.html");
         out.println("debug:  " + Launcher.command() + " replay --plan " + file + " --stop-at "
                 + (chronicle.events().size() - 1));
         out.flush();

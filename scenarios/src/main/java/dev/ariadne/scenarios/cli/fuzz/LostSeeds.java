@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.embedded.PowerLoss;
+import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.sim.check.Violation;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -29,12 +30,12 @@ final class LostSeeds {
     }
 
     /** One kind of loss, represented by its first seed. */
-    private static final class Way {
+    private static final class Kind {
         private final long seed;
         private final Violation violation;
         private int seeds;
 
-        private Way(long seed, Violation violation) {
+        private Kind(long seed, Violation violation) {
             this.seed = seed;
             this.violation = violation;
         }
@@ -61,14 +62,14 @@ final class LostSeeds {
      * Runs all seeds, and prints each kind of loss once, the most frequent first. Returns true if there was no loss.
      */
     boolean all(long first, long last, PrintWriter out) {
-        Map<String, Way> ways = new LinkedHashMap<>();
+        Map<String, Kind> kinds = new LinkedHashMap<>();
         int failed = 0;
         for (long seed = first; seed <= last; seed++) {
             Violation lost = runs.apply(seed);
             if (lost != null) {
                 failed++;
                 long number = seed;
-                ways.computeIfAbsent(words(lost), words -> new Way(number, lost)).seeds++;
+                kinds.computeIfAbsent(words(lost), words -> new Kind(number, lost)).seeds++;
             }
             progress.done(failed);
         }
@@ -77,12 +78,12 @@ final class LostSeeds {
             printNothing(first, last, out);
             return true;
         }
-        out.printf(Locale.ROOT, "  %,d of %,d seeds lose something%n", failed, last - first + 1);
-        List<Way> sorted = ways.values().stream()
-                .sorted(Comparator.comparingInt((Way way) -> -way.seeds))
+        out.printf(Locale.ROOT, "  %,d of %,d seeds lost data%n", failed, last - first + 1);
+        List<Kind> sorted = kinds.values().stream()
+                .sorted(Comparator.comparingInt((Kind kind) -> -kind.seeds))
                 .toList();
-        for (Way way : sorted) {
-            out.printf(Locale.ROOT, "%n  %,6d  %s%n          %s%n", way.seeds, way.violation, again(way.seed));
+        for (Kind kind : sorted) {
+            out.printf(Locale.ROOT, "%n  %,6d  %s%n          %s%n", kind.seeds, kind.violation, again(kind.seed));
         }
         return false;
     }
@@ -97,10 +98,10 @@ final class LostSeeds {
     }
 
     private static void printNothing(long first, long last, PrintWriter out) {
-        out.println("  all there after " + (last - first + 1) * PowerLoss.FAILURES + " power failures");
+        out.println("  no data was lost in " + (last - first + 1) * PowerLoss.FAILURES + " power failures");
     }
 
     private String again(long seed) {
-        return "again: ./ariadne power-loss " + store + " --seed " + seed;
+        return "again: " + Launcher.command() + " power-loss " + store + " --seed " + seed;
     }
 }

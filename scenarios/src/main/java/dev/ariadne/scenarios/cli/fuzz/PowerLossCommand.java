@@ -10,6 +10,7 @@ import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +27,35 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks whether embedded stores keep their acknowledged commits through a power loss.",
             "",
-            "An unmodified store writes on a simulated machine, which loses power ten times per seed. After each restart,",
-            "the store must contain every commit that it acknowledged. Maven downloads a store on first use.",
+            "An unmodified store writes on a simulated machine, which loses power ten times per seed. After "
+                    + "each restart, the store must contain every commit that it acknowledged. Maven downloads a "
+                    + "store on first use.",
             ""
         },
         footer = {"", "Exit codes: 0 no data was lost, 1 data was lost, 2 usage error or failed download."})
 public final class PowerLossCommand implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "STORE", description = "The store to test (default: all).")
+    /** Lists the stores in the help. */
+    static final class StoreNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(EmbeddedStore.values()).map(EmbeddedStore::text).iterator();
+        }
+    }
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "STORE",
+            completionCandidates = StoreNames.class,
+            description = "The store to test: ${COMPLETION-CANDIDATES} (default: all).")
     private @Nullable String store;
 
-    @Option(names = "--seeds", description = "The maximum number of seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "N", description = "The maximum number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds = 20;
 
-    @Option(names = "--from", description = "The first seed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--from", paramLabel = "SEED", description = "The first seed (default: ${DEFAULT-VALUE}).")
     private long from = 1;
 
-    @Option(names = "--seed", description = "Run only this seed.")
+    @Option(names = "--seed", paramLabel = "SEED", description = "Run only this seed.")
     private @Nullable Long seed;
 
     @Option(names = "--keep-going", description = "Run all seeds, and count each kind of loss.")
@@ -97,7 +111,7 @@ public final class PowerLossCommand implements Callable<Integer> {
 
     private List<EmbeddedStore> stores() {
         if (seeds < 1) {
-            throw new UsageException("--seeds must be at least 1, is " + seeds);
+            throw new UsageException("--seeds must be at least 1, not " + seeds);
         }
         try {
             return store == null ? Arrays.asList(EmbeddedStore.values()) : List.of(EmbeddedStore.named(store));

@@ -256,7 +256,7 @@ public final class ReplayCommand implements Callable<Integer> {
             }
             out.println();
             out.println(Reproduction.draw(report.plan(), report.effects()));
-            out.println("met: " + met(report));
+            out.println("reached: " + met(report));
             out.println("nothing found");
         }
         out.println("trace hash: " + report.hash());

@@ -100,7 +100,7 @@ final class ScenarioStatistics {
             require(Count.FAULTS, "no fault was planned", missing);
             require(Count.DONE_UNDER_FAULTS, "no operation completed during faults", missing);
             if (effects.values().stream().allMatch(effect -> effect.felt() == 0)) {
-                missing.add("no fault changed anything");
+                missing.add("no fault had an effect");
             }
         }
         return missing;
@@ -124,14 +124,14 @@ final class ScenarioStatistics {
 
     /** Prints the statistics of all runs, including the events that never occurred. */
     void printStats(PrintWriter out) {
-        out.printf(Locale.ROOT, "  %-24s %15s %12s%n", "what happened", "in all", "a seed");
+        out.printf(Locale.ROOT, "  %-24s %15s %12s%n", "counter", "total", "per seed");
         for (Count count : scenario.counts()) {
             double mean = counts.get(count) / (double) Math.max(1, runs);
             out.printf(Locale.ROOT, "  %-24s %,15d %,12.1f%n", count.text(), counts.get(count), mean);
         }
         out.println();
         share(out, "seeds that committed under faults", committedUnderFaults);
-        share(out, "seeds with two or more led terms", changedLeaders);
+        share(out, "seeds with leaders in several terms", changedLeaders);
         share(out, "seeds left undecided", undecided);
         printEffects(out);
         printSituations(out);
@@ -145,7 +145,7 @@ final class ScenarioStatistics {
         double cpuSeconds = Math.max(1, counts.get(Count.CPU_MICROS)) / 1e6;
         out.printf(
                 Locale.ROOT,
-                "%n  a CPU-second: %,.1f seeds, %,.0f simulated seconds, %,.0f messages delivered%n",
+                "%n  per CPU-second: %,.1f seeds, %,.0f simulated seconds, %,.0f messages delivered%n",
                 runs / cpuSeconds,
                 counts.get(Count.SIMULATED_MILLIS) / 1e3 / cpuSeconds,
                 counts.get(Count.MESSAGES_DELIVERED) / cpuSeconds);
@@ -155,7 +155,7 @@ final class ScenarioStatistics {
         if (effects.isEmpty()) {
             return;
         }
-        out.printf(Locale.ROOT, "%n  %-24s %9s %9s %9s %9s%n", "fault", "planned", "begun", "changed", "spared");
+        out.printf(Locale.ROOT, "%n  %-24s %9s %9s %9s %9s%n", "fault", "planned", "started", "effective", "skipped");
         List<String> never = new ArrayList<>();
         effects.forEach((kind, effect) -> {
             out.printf(
@@ -171,7 +171,7 @@ final class ScenarioStatistics {
             }
         });
         if (!never.isEmpty()) {
-            out.println("  changed nothing: " + String.join(", ", never));
+            out.println("  had no effect: " + String.join(", ", never));
         }
     }
 
@@ -189,7 +189,7 @@ final class ScenarioStatistics {
             }
         });
         if (!never.isEmpty()) {
-            out.println("  never: " + String.join(", ", never));
+            out.println("  never reached: " + String.join(", ", never));
         }
     }
 

@@ -45,7 +45,7 @@ public final class ProgressLine {
         double rate = done / seconds();
         String line = String.format(
                 Locale.ROOT,
-                "%s%,d of %,d seeds, %.1f a second, %.0f s left, %d failed",
+                "%s%,d of %,d seeds, %.1f per second, %.0f s left, %d failed",
                 LABEL,
                 done,
                 total,

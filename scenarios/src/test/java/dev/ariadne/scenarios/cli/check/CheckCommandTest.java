@@ -141,7 +141,7 @@ class CheckCommandTest {
         assertThat(run(directory, "--model", "register")).isEqualTo(2);
         assertThat(err.toString().lines())
                 .containsExactly(
-                        "no engine 'steam'; there are auto, frontier, wgl, zones, knossos-linear, knossos-wgl,"
+                        "unknown engine 'steam'; the engines are auto, frontier, wgl, zones, knossos-linear, knossos-wgl,"
                                 + " knossos, all",
                         "--jobs must be at least 1, not 0",
                         "--nil-read: model 'mutex' has no ambiguous nil reads",

@@ -48,7 +48,7 @@ class LostSeedsTest {
         assertThat(played).hasSize(9);
         assertThat(lines())
                 .containsExactly(
-                        "  6 of 9 seeds lose something",
+                        "  6 of 9 seeds lost data",
                         "",
                         "       5  Keeps  at 7.000 ms  Some 1.2 lost 5 of 9 commits, the first",
                         "          again: ./ariadne power-loss some-store --seed 5",
@@ -62,6 +62,6 @@ class LostSeedsTest {
         assertThat(seeds.first(1, 2, out)).isTrue();
         assertThat(seeds.all(1, 2, out)).isTrue();
         assertThat(lines())
-                .containsExactly("  all there after 20 power failures", "  all there after 20 power failures");
+                .containsExactly("  no data was lost in 20 power failures", "  no data was lost in 20 power failures");
     }
 }

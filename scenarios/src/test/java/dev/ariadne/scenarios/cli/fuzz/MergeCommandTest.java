@@ -61,7 +61,7 @@ class MergeCommandTest {
     /** Returns the output without the parts that vary between runs. */
     private static String withoutCost(StringWriter printed) {
         return printed.toString()
-                .replaceAll("(?m)^(  cpu micros|  a CPU-second|commit ).*\\R", "")
+                .replaceAll("(?m)^(  cpu micros|  per CPU-second|commit ).*\\R", "")
                 .replaceAll("in [\\d.]+ s", "");
     }
 }
