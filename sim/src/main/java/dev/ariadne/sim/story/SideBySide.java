@@ -35,17 +35,18 @@ public record SideBySide(String left, String right, List<Step> steps) {
                 steps.stream().mapToInt(step -> step.timeText().length()).max().orElse(1);
         String format = "%" + timeWidth + "s | %-" + COLUMN_WIDTH + "s | %s";
         List<String> lines = new ArrayList<>();
-        List<String> leftHeading = wrap(left);
-        List<String> rightHeading = wrap(right);
+        List<String> leftHeading = wrap(left, COLUMN_WIDTH);
+        List<String> rightHeading = wrap(right, COLUMN_WIDTH);
         for (int i = 0; i < Math.max(leftHeading.size(), rightHeading.size()); i++) {
             lines.add(format.formatted("", lineOrEmpty(leftHeading, i), lineOrEmpty(rightHeading, i)));
         }
         String rule = "-".repeat(COLUMN_WIDTH);
         lines.add("-".repeat(timeWidth) + "-+-" + rule + "-+-" + rule);
         for (Step step : steps) {
-            List<String> cell = wrap(step.text());
+            List<String> cell = new ArrayList<>();
+            step.text().lines().forEach(line -> cell.addAll(wrap(line, COLUMN_WIDTH)));
             if (!step.source().isEmpty()) {
-                cell.add("  at " + step.source());
+                wrap("at " + step.source(), COLUMN_WIDTH - 2).forEach(line -> cell.add("  " + line));
             }
             for (int i = 0; i < cell.size(); i++) {
                 String time = i == 0 ? step.timeText() : "";
@@ -56,12 +57,12 @@ public record SideBySide(String left, String right, List<Step> steps) {
     }
 
     /** Wraps at spaces, and splits a word that is wider than the column, such as a generated list of column names. */
-    private static List<String> wrap(String text) {
+    private static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         String rest = text;
-        while (rest.length() > COLUMN_WIDTH) {
-            int space = rest.lastIndexOf(' ', COLUMN_WIDTH);
-            int end = space > 0 ? space : COLUMN_WIDTH;
+        while (rest.length() > width) {
+            int space = rest.lastIndexOf(' ', width);
+            int end = space > 0 ? space : width;
             lines.add(rest.substring(0, end));
             rest = rest.substring(end).stripLeading();
         }

@@ -146,10 +146,14 @@ public final class ServerFolder implements Closeable {
         for (ServerProcess process : processes) {
             process.close();
         }
-        if (!Files.exists(path)) {
-            return;
+        if (Files.exists(path)) {
+            deleteTree(path);
         }
-        Files.walkFileTree(path, new SimpleFileVisitor<>() {
+    }
+
+    /** Deletes a folder and its contents, without following symbolic links. */
+    public static void deleteTree(Path top) throws IOException {
+        Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Files.delete(file);

@@ -58,6 +58,10 @@ final class Cluster implements Closeable {
         return environment;
     }
 
+    void deleteFilesOfDatabase(int oid) throws IOException {
+        ServerFolder.deleteTree(folder.path().resolve(DATA + "/base/" + oid));
+    }
+
     /** Copies this cluster, which must not be running. */
     Cluster copy() throws IOException {
         Cluster copy = new Cluster(installation);

@@ -55,10 +55,10 @@ final class DirectSession implements Backend.Owner {
             String event = backend.waitEvent();
             backend.signal(Backend.SIGTERM);
             backends.settle();
-            throw new IllegalStateException("On " + serverName + ", " + task() + " would wait (" + event
+            throw new IllegalStateException(serverName + " cannot run " + task() + ": it would wait (" + event
                     + "), but no time passes during the test's own statements. Run it in a client instead.");
         } else if (error != null) {
-            throw new IllegalStateException("On " + serverName + ", " + task() + " failed with " + error);
+            throw new IllegalStateException(serverName + " cannot run " + task() + ": " + error);
         }
     }
 

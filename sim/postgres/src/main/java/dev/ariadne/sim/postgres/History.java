@@ -1,11 +1,16 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.lockstep.ClientConnection;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The transactions of a traced run, for the analyses of a failure. */
 final class History {
@@ -36,21 +41,40 @@ final class History {
 
     /** Returns the committed transactions in the order of their commits, with the source line of each statement. */
     List<Transaction> committed(Chronicle chronicle) {
-        Map<ClientConnection, ClientConnection.Sends> sends = new IdentityHashMap<>();
-        List<Transaction> transactions = new ArrayList<>();
-        for (Ended next : ended) {
-            if (next.isCommitted) {
-                ClientConnection.Sends all = sends.computeIfAbsent(next.client, client -> client.sends(chronicle));
-                List<Transaction.Step> steps = next.statements.stream()
-                        .map(statement -> new Transaction.Step(
-                                statement,
-                                order.getOrDefault(statement, 0),
-                                all.containing(statement.position, statement.receivedAt)))
-                        .toList();
-                transactions.add(
-                        new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
+        List<Ended> committed = ended.stream().filter(Ended::isCommitted).toList();
+        Map<ClientConnection, ClientConnection.Sends> connections = new IdentityHashMap<>();
+        Map<Statement, Activity> sends = new IdentityHashMap<>();
+        for (Ended next : committed) {
+            ClientConnection.Sends all = connections.computeIfAbsent(next.client, client -> client.sends(chronicle));
+            for (Statement statement : next.statements) {
+                Activity send = all.containing(statement.position, statement.receivedAt);
+                if (send != null) {
+                    sends.put(statement, send);
+                }
             }
         }
+        Map<String, Set<String>> callers = new HashMap<>();
+        sends.values().stream()
+                .map(Activity::origin)
+                .forEach(origin -> callers.computeIfAbsent(origin.line(), any -> new HashSet<>()).add(caller(origin)));
+
+        List<Transaction> transactions = new ArrayList<>();
+        for (Ended next : committed) {
+            List<Transaction.Step> steps = new ArrayList<>();
+            for (Statement statement : next.statements) {
+                Activity send = sends.get(statement);
+                Origin origin = send == null ? Origin.NONE : send.origin();
+                // A line with several callers is often a helper that runs every statement, and says little by itself.
+                boolean isShared = callers.getOrDefault(origin.line(), Set.of()).size() > 1;
+                String line = origin.line() + (isShared ? caller(origin) : "");
+                steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), send, line));
+            }
+            transactions.add(new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
+        }
         return transactions;
+    }
+
+    private static String caller(Origin origin) {
+        return origin.frames().size() < 2 ? "" : ", called from " + Origin.line(origin.frames().get(1));
     }
 }

@@ -25,6 +25,7 @@ final class Images {
     private static final ServerClock START = new ServerClock(0, Bridge.START_EPOCH_MICROS);
     private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
     private static final int LOG_LINES = 12;
+    private static final int TEMPLATE0_OID = 4;
 
     private record Key(Installation installation, Schema.Recipe recipe) {}
 
@@ -58,14 +59,16 @@ final class Images {
     private static Cluster prepare(Installation installation, Schema.Recipe recipe) throws IOException {
         if (recipe.equals(EMPTY)) {
             Cluster cluster = Cluster.initialize(installation);
-            // Each database adds 300 files to the copy of every run, so "app" replaces "postgres".
+            // Each database adds 300 files to the copy of every run, so only "app" and "template1" remain.
             runScripts(
                     cluster,
                     "template1",
                     List.of(
                             "create role app superuser login",
                             "alter database postgres rename to app",
-                            "alter database app owner to app"));
+                            "alter database app owner to app",
+                            "delete from pg_database where datname = 'template0'"));
+            cluster.deleteFilesOfDatabase(TEMPLATE0_OID);
             return cluster;
         } else if (recipe instanceof Schema.Scripts scripts) {
             Cluster cluster = of(installation, EMPTY).copy();

@@ -127,8 +127,9 @@ final class LostUpdates implements CauseFinder {
                 .toList();
         List<Step> right = victim.shown(step -> isOfTable(step, loss.write));
         List<String> details = new ArrayList<>();
-        details.add("A read the row" + loss.read.step.at() + ". B then committed its update" + loss.victim.step.at()
-                + ", and A overwrote it" + loss.write.step.at() + ".");
+        details.add("A read the row" + loss.read.step.at() + ".");
+        details.add("B committed its update" + loss.victim.step.at() + ".");
+        details.add("A overwrote it" + loss.write.step.at() + ".");
         details.add("To prevent this, read with FOR UPDATE, check a version column, or compute the value in the UPDATE.");
         if (count > 1) {
             details.add("This is the first of " + count + " lost updates in the run.");

@@ -28,12 +28,9 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
      *
      * @param order the position among all statements of the server, by completion
      * @param send the client's write of the statement; null if it was not recorded
+     * @param line the source line, or an empty string
      */
-    record Step(Statement statement, int order, @Nullable Activity send) {
-        String line() {
-            return send == null ? "" : send.origin().line();
-        }
-
+    record Step(Statement statement, int order, @Nullable Activity send, String line) {
         /** Returns " at" and the source line, or nothing if that is unknown. */
         String at() {
             return line().isEmpty() ? "" : " at " + line();
@@ -57,10 +54,10 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
         return machine + (last().thread().isEmpty() ? "" : ", thread \"" + last().thread() + "\"");
     }
 
-    /** Returns all steps of a short transaction, or else the key steps and the commit. */
+    /** Returns the steps of a short transaction without its plain BEGIN, or else the key steps and the commit. */
     List<Step> shown(Predicate<Step> isKey) {
         return steps.size() <= STEPS_SHOWN_MAX
-                ? steps
+                ? steps.stream().filter(step -> !step.statement.sql.equalsIgnoreCase("begin")).toList()
                 : Stream.concat(steps.stream().filter(isKey).limit(STEPS_SHOWN_MAX - 1), Stream.of(last()))
                         .distinct()
                         .toList();
@@ -80,7 +77,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
         String text = Statement.clip(statement.text(), TEXT_MAX);
         String result = Statement.clip(statement.result(), TEXT_MAX);
         long waitedMicros = (statement.completedAt - statement.receivedAt) / 1_000;
-        return (text.equalsIgnoreCase(result) ? text : text + " -> " + result)
+        return (text.equalsIgnoreCase(result) ? text : text + "\n-> " + result)
                 + (waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");
     }
 

@@ -1,0 +1,92 @@
+package postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.postgres.Postgres;
+import dev.ariadne.sim.postgres.Schema;
+import dev.ariadne.sim.world.Trace;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the runs that must fail with an explanation. */
+@NeedsPostgres
+class RejectionTest {
+    private static String outcome(Simulation simulation) {
+        return Runs.outcome(Sim.play(simulation, 1, Budget.USUAL, new Trace()));
+    }
+
+    /** The paths are relative to the run's own data directory. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            select pg_read_file('PG_VERSION')                                 | accesses real files with pg_read_file
+            copy (select 1 from pg_class) to 'copy.txt'                       | accesses a real file instead of STDIN or STDOUT
+            copy (select 1) to program 'true'                                 | runs a program
+            create extension dblink; select dblink_connect('host=@DATA@')     | opens a connection
+            select pg_reload_conf()                                           | signals the postmaster
+            """)
+    void features_outside_the_simulation_are_rejected_by_name(String sql, String reason) {
+        assertThat(outcome(sim -> {
+                    Postgres db = Postgres.on(sim, "db");
+                    db.execute(sql.replace("@DATA@", db.queryColumn("show data_directory").get(0)));
+                }))
+                .startsWith("Not simulated: PostgreSQL on db cannot run the statement \"" + sql.substring(0, 20))
+                .contains("because it " + reason + ", which is not simulated");
+    }
+
+    static void dropsDatabase(Sim sim) {
+        Postgres.on(sim, "db").execute("create database other");
+        sim.call(() -> Jdbc.sql(Jdbc.connect(), "drop database other"));
+    }
+
+    static void replicates(Sim sim) {
+        Postgres.on(sim, "db");
+        sim.call(() -> Jdbc.connect(Jdbc.URL + "?user=app&replication=database&assumeMinServerVersion=15"));
+    }
+
+    @Test
+    void requests_of_clients_are_rejected_too() {
+        assertThat(Runs.outcome(new Runs(RejectionTest.class, "dropsDatabase").seed(1, new Trace())))
+                .contains("\"drop database other\", because it waits for the server's background processes");
+        assertThat(Runs.outcome(new Runs(RejectionTest.class, "replicates").seed(1, new Trace())))
+                .contains("cannot run a replication connection");
+    }
+
+    @Test
+    void the_watchdog_names_a_statement_that_never_ends() {
+        String loop = "do 'begin loop end loop; end'";
+        String outcome = outcome(sim -> {
+            Postgres db = Postgres.on(sim, "db");
+            db.execute("select 1");
+            System.setProperty("sim.servers.timeout", "1");
+            try {
+                db.execute(loop);
+            } finally {
+                System.clearProperty("sim.servers.timeout");
+            }
+        });
+        assertThat(outcome).startsWith("Server stuck: PostgreSQL on db did not finish the statement \"" + loop + "\" within 1 s");
+    }
+
+    static final class BrokenMigration {
+        public static void main(String[] arguments) throws Exception {
+            Jdbc.sql(Jdbc.connect(), "alter table missing add column id int");
+        }
+    }
+
+    @Test
+    void a_bad_schema_or_setting_is_reported_with_the_error_of_postgresql() {
+        assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.sql("create tabel t (id int)"))))
+                .contains("The schema could not be prepared", "syntax error at or near \"tabel\"");
+        assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.migration(BrokenMigration.class))))
+                .contains("BrokenMigration exited with status 1", "relation \"missing\" does not exist");
+        assertThat(outcome(sim -> {
+                    Postgres.on(sim, "db").setting("work_men", "1MB");
+                    sim.awaitReady();
+                }))
+                .contains("PostgreSQL on db exited with status 1", "unrecognized configuration parameter \"work_men\"");
+    }
+}
