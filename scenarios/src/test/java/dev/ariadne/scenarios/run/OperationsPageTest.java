@@ -36,7 +36,10 @@ class OperationsPageTest {
     void systemd_accepts_the_unit_file() throws Exception {
         assumeTrue(Files.isExecutable(VERIFIER), "no systemd on this machine");
         Path launcher = Path.of("../ariadne").toRealPath();
-        String unit = find("(?s)```ini\\n(.*?)```").replace("/opt/ariadne/ariadne", launcher.toString());
+        Path storeLauncher = Path.of("../kvstore/cli/src/archive/bin/ariadne-store").toRealPath();
+        String unit = find("(?s)```ini\\n(.*?)```")
+                .replace("/opt/ariadne/ariadne", launcher.toString())
+                .replace("/opt/ariadne-store/bin/ariadne-store", storeLauncher.toString());
         Path file = Files.writeString(temporary.resolve("ariadne.service"), unit);
         Process verify = new ProcessBuilder(VERIFIER.toString(), "verify", file.toString())
                 .redirectErrorStream(true)
