@@ -53,6 +53,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <tests.quiet>true</tests.quiet>
 
+    <antithesis.version>1.4.4</antithesis.version>
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
@@ -60,6 +61,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jackson.version>2.22.4</jackson.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>

@@ -57,6 +57,20 @@
       <artifactId>log4j-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Programs in the tests call this SDK. The simulator does not depend on it. -->
+      <groupId>com.antithesis</groupId>
+      <artifactId>sdk</artifactId>
+      <version>${antithesis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The SDK's methods take Jackson's objects, but it declares Jackson only for run time. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -36,7 +36,8 @@ class OperationsPageTest {
     void systemd_accepts_the_unit_file() throws Exception {
         assumeTrue(Files.isExecutable(VERIFIER), "no systemd on this machine");
         Path launcher = Path.of("../ariadne").toRealPath();
-        Path storeLauncher = Path.of("../kvstore/cli/src/archive/bin/ariadne-store").toRealPath();
+        Path storeLauncher =
+                Path.of("../kvstore/cli/src/archive/bin/ariadne-store").toRealPath();
         String unit = find("(?s)```ini\\n(.*?)```")
                 .replace("/opt/ariadne/ariadne", launcher.toString())
                 .replace("/opt/ariadne-store/bin/ariadne-store", storeLauncher.toString());

@@ -382,6 +382,7 @@ public final class Sim {
         Machines there = machines;
         if (there == null) {
             there = new Machines(world, supervisor, network, schedule);
+            there.reportTo(checks);
             machines = there;
             atEnd(there::close);
         }

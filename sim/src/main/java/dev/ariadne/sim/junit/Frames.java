@@ -22,6 +22,7 @@ final class Frames {
             "com.google.common.truth.",
             "com.google.common.base.Preconditions",
             "com.google.common.base.Verify",
+            "com.antithesis.sdk.",
             "io.kotest.",
             "kotlin.test.",
             "org.apache.maven.surefire.",

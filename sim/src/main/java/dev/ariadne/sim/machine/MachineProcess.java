@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.hook.AntithesisHooks;
 import dev.ariadne.sim.hook.CommonPoolHooks;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.GarbageHooks;
@@ -58,6 +59,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     private final List<Thread> shutdownHooks = new ArrayList<>();
 
     private final Failures failures;
+    private final ProgramAssertions assertions;
     private final Map<String, @Nullable Object> statics = new TreeMap<>();
     private final IdentityHashes hashes;
     private final long salt;
@@ -100,6 +102,9 @@ final class MachineProcess implements Booted, ThreadOwner {
         SimNetwork network = machine.machines().network();
         sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));
         failures = new Failures(host, machine.name(), activities);
+        assertions =
+                new ProgramAssertions(machine.machines().checks(), host, machine.name(), line -> printed("out", line));
+        statics.put(AntithesisHooks.LISTENER, assertions);
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
@@ -215,6 +220,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     public void ended() {
         if (!isOver) {
             isOver = true;
+            assertions.reportRemaining();
             buffers.recordLosses();
             threads.end();
             GarbageHooks.processEnded(statics);
@@ -383,6 +389,7 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     /** Is called when the test has ended, and so can no longer wake the code that it runs here. */
     void testIsOver() {
+        assertions.reportRemaining();
         machine.keep(failures.unreported());
         machine.throwUnreported();
         List<SimThread> waiting = waitingForGood();

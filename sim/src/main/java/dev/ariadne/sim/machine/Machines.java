@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
+import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess;
@@ -38,6 +39,7 @@ public final class Machines {
     private final Relay relay;
 
     private final Set<String> warnings = new LinkedHashSet<>();
+    private Checks checks;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
 
@@ -49,9 +51,19 @@ public final class Machines {
         this.world = world;
         this.supervisor = supervisor;
         this.network = network;
+        checks = new Checks(world::now);
         monitors = new Monitors(world.draws("thread.notify"), true);
         relay = new Relay(world, schedule);
         ClassPath.load();
+    }
+
+    /** Sets the checks that receive the assertions inside the programs. */
+    public void reportTo(Checks ofRun) {
+        checks = ofRun;
+    }
+
+    Checks checks() {
+        return checks;
     }
 
     /** Allows thread switches before field accesses on machines that are added from now on. */

@@ -88,7 +88,8 @@ final class ProgramClass extends ClassVisitor {
                 new HashSet<>());
         while (true) {
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-            reader.accept(new ProgramClass(writer, context, Loops.locals(reader)), ClassReader.EXPAND_FRAMES);
+            ClassVisitor rewriter = new ProgramClass(writer, context, Loops.locals(reader));
+            reader.accept(AntithesisSdk.redirect(reader.getClassName(), rewriter), ClassReader.EXPAND_FRAMES);
             try {
                 return new RewrittenClass(writer.toByteArray(), shape, List.copyOf(context.retainingBootstraps));
             } catch (MethodTooLargeException e) {

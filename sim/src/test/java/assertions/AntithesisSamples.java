@@ -1,0 +1,53 @@
+package assertions;
+
+import com.antithesis.sdk.Assert;
+import com.antithesis.sdk.Lifecycle;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import java.time.Duration;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** Tests that fail because of the Antithesis assertions in their programs. {@link AntithesisTest} checks the reports. */
+@EnabledIf(Launches.IS_LAUNCHED)
+class AntithesisSamples {
+    /** A server that overdraws an account, and swallows every exception. */
+    public static final class Bank {
+        private Bank() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            ObjectNode details = JsonNodeFactory.instance.objectNode().put("account", "alice");
+            Lifecycle.setupComplete(details);
+            for (int balance = 20; balance > Integer.parseInt(args[0]); balance -= 15) {
+                Thread.sleep(100);
+                Assert.sometimes(balance > 1000, "an account is rich", details);
+                try {
+                    Assert.alwaysGreaterThanOrEqualTo(balance, 0, "no overdraft", details); // cause: overdraft
+                } catch (Throwable swallowed) {
+                    System.out.println(swallowed);
+                }
+            }
+        }
+    }
+
+    @SimTest(seeds = 1)
+    void overdraft(Sim sim) {
+        sim.machine("bank").main(Bank.class.getName(), "-20");
+        sim.runFor(Duration.ofSeconds(10));
+    }
+
+    @SimTest(seeds = 2, reachAll = true)
+    void no_rich_account(Sim sim) {
+        sim.machine("bank").main(Bank.class.getName(), "0");
+        sim.runFor(Duration.ofSeconds(10));
+    }
+
+    @SimTest(seeds = 1)
+    void assertion_in_the_test_method(Sim sim) {
+        sim.machine("bank").main(Bank.class.getName(), "0");
+        sim.runFor(Duration.ofSeconds(1));
+        Assert.always(false, "the books balance", null); // cause: test method
+    }
+}
