@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a lock key that expired while its holder still relied on it, so that another machine could acquire the lock. */
+/** Explains a lock key that expired, or was lost in a restart, while its holder still relied on it, so that another machine could acquire the lock. */
 final class ExpiredLocks implements CauseFinder {
     /** Bounds the work for a long run. The latest expiries are examined. */
     private static final int EXAMINED_MAX = 200;
@@ -62,7 +62,7 @@ final class ExpiredLocks implements CauseFinder {
                 .mapToLong(Event::time)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        Pause pause = pauseAt(lease.expiresAt, events, first.machine());
+        Pause pause = lease.isLost ? null : pauseAt(lease.expiresAt, events, first.machine());
         Request late = lease.lateRequest;
         boolean reliesOnLock = late != null
                 && late.time() > second.time()
@@ -79,18 +79,18 @@ final class ExpiredLocks implements CauseFinder {
         if (pause != null) {
             evidence.add(pause.start, holder + " was paused for " + duration(pause.end - pause.start));
         }
-        evidence.add(lease.expiresAt, "the key expired, " + duration(lease.expiresAt - first.time()) + " after it was set");
+        evidence.add(lease.expiresAt, lease.isLost ? chronicle.nameOf(server) + " restarted without the key" : "the key expired");
         evidence.add(second, other + " acquired the lock with " + second.command());
         long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
         long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
         firstEffect(chronicle, first.machine(), actsFrom, actsUntil, lease.key)
                 .ifPresent(effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
         if (reliesOnLock && late != null) {
-            String action = lease.hasDeletedLate ? " deleted the lock of another holder with " : " still used the key in ";
+            String action = lease.hasDeletedLate ? " deleted the lock of another holder with " : " still relied on the lock in ";
             evidence.add(late, holder + action + late.command());
         }
         int score = 10 + (pause != null ? 25 : 0) + (reliesOnLock ? 35 : 0) + (isEveryFaultSuspect ? 30 : 0);
-        String summary = "The Redis lock " + Display.word(lease.key) + " expired at " + seconds(lease.expiresAt) + " while its holder "
+        String summary = "The Redis lock " + Display.quoted(lease.key) + (lease.isLost ? " was lost in a restart at " : " expired at ") + seconds(lease.expiresAt) + " while its holder "
                 + holder + (pause != null ? " was paused" : " was still working") + ", and " + other + " then acquired it.";
         return Optional.of(new Cause(
                 Cause.Kind.EXPIRED_LOCK, server, lease.expiresAt, summary, evidence.details(), evidence.activities(), score));

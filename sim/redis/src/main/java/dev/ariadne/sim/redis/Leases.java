@@ -30,8 +30,11 @@ final class Leases {
         final String key;
         final @Nullable Request acquisition;
 
-        /** When the time to live ends, in nanoseconds of simulated time. */
+        /** When the key expires or was lost, in nanoseconds of simulated time. */
         long expiresAt;
+
+        /** Whether the server restarted with a loss of data before the key expired. */
+        boolean isLost;
 
         /** Whether another machine has changed the time to live, as it would for a cache entry or a counter. */
         boolean isShared;
@@ -64,7 +67,7 @@ final class Leases {
     /** The existing keys, by their database and name. */
     private final Map<List<String>, Lease> live = new LinkedHashMap<>();
 
-    /** The leases that ended by expiry, by their key's name. */
+    /** The leases that ended by expiry or loss, by their key's name. */
     private final Map<String, List<Lease>> expired = new LinkedHashMap<>();
 
     /** The expired leases that have no successor yet, by their database and name. */
@@ -81,10 +84,19 @@ final class Leases {
         return expired.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Must be called when the server has lost keys in a restart. */
-    void forgetAll() {
+    /** Must be called when the server has lost writes in a restart. Any key may be among them. */
+    void lostWrites(long now) {
+        live.forEach((key, lease) -> {
+            lease.isLost = now < lease.expiresAt;
+            lease.expiresAt = Math.min(now, lease.expiresAt);
+            vacate(key, lease);
+        });
         live.clear();
-        vacant.clear();
+    }
+
+    private void vacate(List<String> key, Lease lease) {
+        vacant.put(key, lease);
+        expired.computeIfAbsent(lease.key, any -> new ArrayList<>()).add(lease);
     }
 
     /**
@@ -98,7 +110,7 @@ final class Leases {
             List<String> key = List.of(database, write.word(1));
             switch (write.name()) {
                 case "SELECT" -> database = write.word(1);
-                case "FLUSHALL", "FLUSHDB", "SWAPDB" -> forgetAll();
+                case "FLUSHALL", "FLUSHDB", "SWAPDB" -> live.clear();
                 case "PERSIST", "RENAME", "MOVE" -> live.remove(key);
                 case "PEXPIREAT" -> setExpiry(key, write.word(2), cause, now, epochMicros);
                 case "SET" -> {
@@ -138,7 +150,7 @@ final class Leases {
         }
         lease.isShared |= !lease.isHeldBy(cause);
         lease.expiresAtEpochMillis = Long.parseLong(epochMillis);
-        lease.expiresAt = now + 1_000 * (1_000 * lease.expiresAtEpochMillis - epochMicros);
+        lease.expiresAt = now + 1_000 * (1_000 * (lease.expiresAtEpochMillis + 1) - epochMicros);
     }
 
     /** Returns whether the key was another machine's and had not expired. */
@@ -150,8 +162,7 @@ final class Leases {
             return !lease.isHeldBy(cause);
         }
         onExpiry.accept(lease.key);
-        vacant.put(key, lease);
-        expired.computeIfAbsent(lease.key, any -> new ArrayList<>()).add(lease);
+        vacate(key, lease);
         return false;
     }
 

@@ -71,7 +71,7 @@ final class RedisServer implements RealServer {
         if (log().discardLostWrites()) {
             tell(settings.isPersistent() ? "restarts without its unsynced writes" : "restarts without its data");
             if (leases != null) {
-                leases.forgetAll();
+                leases.lostWrites(sim.world().now());
             }
         }
         Path configuration = Files.writeString(folder.path().resolve("redis.conf"), settings.toText());
@@ -134,7 +134,7 @@ final class RedisServer implements RealServer {
     /** Executes a command of the test on a connection of its own. Returns null if the command blocks. */
     @Nullable
     Reply executeForTest(Command command) throws IOException {
-        UnsupportedCommands.check(command, false, "the test");
+        UnsupportedCommands.check(command, false);
         runTimers();
         Connection connection = testConnection();
         long sizeBefore = log().size();
@@ -200,7 +200,7 @@ final class RedisServer implements RealServer {
             for (Command command = requests.nextCommand();
                     command != null && connection.isOpen();
                     command = requests.nextCommand()) {
-                UnsupportedCommands.check(command, conversation.isInTransaction(), "a client");
+                UnsupportedCommands.check(command, conversation.isInTransaction());
                 conversation.sent(command);
                 process().execute(connection, command);
                 position += command.bytes().length;

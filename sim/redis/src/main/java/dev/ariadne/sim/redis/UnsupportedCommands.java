@@ -9,13 +9,12 @@ final class UnsupportedCommands {
 
     private UnsupportedCommands() {}
 
-    /** @param sender the name of the client's machine */
-    static void check(Command command, boolean isInTransaction, String sender) throws ServerException {
+    static void check(Command command, boolean isInTransaction) throws ServerException {
         Optional<String> reason = objection(command, isInTransaction);
         if (reason.isPresent()) {
             throw new ServerException(
                     ServerException.Reason.NOT_SIMULATED,
-                    "The Redis command " + command + " from " + sender + " is not supported, because " + reason.get() + ".");
+                    "The Redis command " + command + " is not supported, because " + reason.get() + ".");
         }
     }
 
