@@ -9,6 +9,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.redis.Redis;
 import dev.ariadne.sim.story.Cause;
+import io.lettuce.core.RedisClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -158,6 +159,36 @@ class RedisReportTest {
         assertThat(TracedRun.of(BrieflyPaused.class, 1).causes())
                 .extracting(Cause::kind)
                 .doesNotContain(Cause.Kind.EXPIRED_LOCK);
+    }
+
+    /** Each command carries the number of its own source line. */
+    static final class EventLoop implements Simulation {
+        @Override
+        public void run(Sim sim) {
+            Redis redis = Redis.on(sim, "redis");
+            sim.client("lettuce", () -> {
+                try (RedisClient client = RedisClient.create(redis.uri())) {
+                    var commands = client.connect().sync();
+                    for (int i = 0; i < 10; i++) {
+                        commands.echo(line());
+                        commands.echo(line());
+                    }
+                }
+            });
+            sim.run();
+        }
+
+        private static String line() {
+            return Integer.toString(new Throwable().getStackTrace()[1].getLineNumber());
+        }
+    }
+
+    @Test
+    void command_that_an_event_loop_sends_has_the_line_of_its_caller() {
+        assertThat(TracedRun.of(EventLoop.class, 1).linesWith("request to redis:6379"))
+                .filteredOn(line -> line.contains("ECHO"))
+                .hasSize(20)
+                .allMatch(line -> line.matches(".*\"ECHO (\\d+)\" +at RedisReportTest.java:\\1, via .*"));
     }
 
     @Test

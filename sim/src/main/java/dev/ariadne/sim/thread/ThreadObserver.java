@@ -45,6 +45,11 @@ final class ThreadObserver {
     private int misses;
     private int pointsToSample;
 
+    /** The thread that last woke this thread, for as long as it may take new work from this thread without being woken itself. */
+    private @Nullable ThreadObserver busyWaker;
+
+    private int pointsForWaker;
+
     ThreadObserver(SimThread thread, Origins origins) {
         this.thread = thread;
         this.origins = origins;
@@ -87,12 +92,30 @@ final class ThreadObserver {
         }
     }
 
+    /** Notes that the current thread has woken this thread. */
+    void wokenBy(ThreadObserver waker) {
+        worksFor(waker.sampleUserCode());
+        busyWaker = waker;
+        pointsForWaker = POINTS_SAMPLED;
+    }
+
+    /** An event loop that has delivered a result often finds the caller's next request before it goes back to sleep. */
+    private void informBusyWaker() {
+        ThreadObserver waker = busyWaker;
+        if (waker != null && pointsForWaker-- > 0 && thread.threads.isReady(waker.thread) && origins.isOfUser(here())) {
+            waker.worksFor(lastUserCode);
+        } else {
+            busyWaker = null;
+        }
+    }
+
     /** Notes that a library or the JDK has read from a socket. The user's handler may run next, and return before anything is sent. */
     void expectHandler() {
         pointsToSample = POINTS_SAMPLED;
     }
 
     void atSchedulingPoint() {
+        informBusyWaker();
         if (pointsToSample > 0) {
             pointsToSample--;
             sampleUserCode();

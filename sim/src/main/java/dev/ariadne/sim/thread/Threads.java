@@ -179,10 +179,14 @@ public final class Threads {
         ThreadObserver woken = thread.observer;
         ThreadObserver waker = woken == null || running == null ? null : running.observer;
         if (woken != null && waker != null && waker != woken && waker == ActivityRecorder.currentObserver()) {
-            SimThread.simulate(() -> woken.worksFor(waker.sampleUserCode()));
+            SimThread.simulate(() -> woken.wokenBy(waker));
         }
         ready.add(thread);
         callSlice();
+    }
+
+    boolean isReady(SimThread thread) {
+        return ready.contains(thread);
     }
 
     private void callSlice() {

@@ -143,7 +143,7 @@ final class RedisServer implements RealServer {
             log().sync(); // like a file that the test writes
         }
         Reply raw = connection.output.nextReply();
-        Reply reply = raw == null ? null : filter(command, raw);
+        Reply reply = raw == null ? null : ReplyFilter.apply(command, raw);
         if (reply == null) {
             process().disconnect(connection);
         } else {
@@ -165,10 +165,6 @@ final class RedisServer implements RealServer {
             }
         }
         return testConnection;
-    }
-
-    private static Reply filter(@Nullable Command command, Reply reply) {
-        return command != null && command.name().equals("INFO") ? InfoFilter.apply(reply) : reply;
     }
 
     /** @param cause the client's command that the server has just executed, if any */
@@ -217,7 +213,7 @@ final class RedisServer implements RealServer {
         void forwardReplies() {
             for (Reply raw = connection.output.nextReply(); raw != null; raw = connection.output.nextReply()) {
                 Command command = conversation.received(raw);
-                Reply reply = filter(command, raw);
+                Reply reply = ReplyFilter.apply(command, raw);
                 client.send(reply.bytes(), () -> (command == null ? "push " : command + " -> ") + reply);
             }
             if (!connection.isOpen()) {

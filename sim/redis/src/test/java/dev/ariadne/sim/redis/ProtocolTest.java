@@ -95,10 +95,18 @@ class ProtocolTest {
     @Test
     void info_keeps_only_the_fields_that_follow_the_seed() {
         String text = "txt:# Server\r\nredis_version:7.0.15\r\nos:Linux\r\ntcp_port:0\r\n\r\nnew_field:1\r\ndb0:keys=1\r\n";
-        Reply filtered = InfoFilter.apply(new Reply(bytes("=" + text.length() + "\r\n" + text + "\r\n")));
+        Reply filtered = ReplyFilter.apply(Command.of("info"), new Reply(bytes("=" + text.length() + "\r\n" + text + "\r\n")));
 
         assertThat(filtered.firstText())
                 .isEqualTo("txt:# Server\r\nredis_version:7.0.15\r\ntcp_port:6379\r\n\r\ndb0:keys=1\r\n");
+    }
+
+    @Test
+    void client_list_hides_byte_counts_that_do_not_repeat() {
+        Reply list = new Reply(bytes("$35\r\nid=4 tot-net-out=11014 tot-cmds=12\n\r\n"));
+
+        assertThat(ReplyFilter.apply(Command.of("client", "list"), list).firstText())
+                .isEqualTo("id=4 tot-net-out=0 tot-cmds=12\n");
     }
 
     private static Reply array(String... words) {

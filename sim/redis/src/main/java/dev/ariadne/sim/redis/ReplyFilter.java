@@ -3,10 +3,11 @@ package dev.ariadne.sim.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Removes from the reply to INFO the fields that describe the real computer, such as memory use. Clients call INFO when they connect. */
-final class InfoFilter {
-    /** Lists the fields to keep, because each version of the server adds others. */
+/** Removes what describes the real computer, such as memory use, from the replies to INFO, CLIENT INFO and CLIENT LIST. */
+final class ReplyFilter {
+    /** Lists the fields of INFO to keep, because each version of the server adds others. */
     private static final Pattern KEPT = Pattern.compile("(redis|valkey)_version|server_name|(redis|server)_mode|arch_bits"
             + "|run_id|process_id|server_time_usec|uptime_in_.*|hz|configured_hz|lru_clock"
             + "|(connected|blocked|tracking|pubsub|watching)_clients|maxclients|maxmemory|maxmemory_human|maxmemory_policy"
@@ -16,14 +17,26 @@ final class InfoFilter {
             + "|role|connected_slaves|master_replid2?|master_failover_state|cluster_enabled"
             + "|cmdstat_.*|errorstat_.*|db\\d+");
 
-    private InfoFilter() {}
+    /** The byte counts of a client. Its output includes the fields of INFO that were removed. */
+    private static final Pattern CLIENT_SIZES = Pattern.compile(" (tot-mem|tot-net-out|rbs|rbp|obl|oll|omem)=\\d+");
 
-    static Reply apply(Reply reply) {
-        if (!RespBuffer.isBulk(reply.type()) || reply.isError()) {
+    private ReplyFilter() {}
+
+    /** @param command null for a message that the server sent by itself */
+    static Reply apply(@Nullable Command command, Reply reply) {
+        if (command == null || !RespBuffer.isBulk(reply.type()) || reply.isError()) {
             return reply;
+        } else if (command.name().equals("INFO")) {
+            return withText(reply, filterInfo(reply.firstText()));
+        } else if (command.name().equals("CLIENT") && command.keyword(1).matches("INFO|LIST")) {
+            return withText(reply, CLIENT_SIZES.matcher(reply.firstText()).replaceAll(" $1=0"));
         }
+        return reply;
+    }
+
+    private static String filterInfo(String info) {
         StringBuilder text = new StringBuilder();
-        for (String line : reply.firstText().lines().toList()) {
+        for (String line : info.lines().toList()) {
             String name = line.substring(0, Math.max(0, line.indexOf(':')));
             // In RESP3, the first line begins with the format "txt:".
             if (name.isEmpty() || name.equals("txt") || KEPT.matcher(name).matches()) {
@@ -32,6 +45,10 @@ final class InfoFilter {
                 text.append("tcp_port:").append(Redis.PORT).append("\r\n");
             }
         }
+        return text.toString();
+    }
+
+    private static Reply withText(Reply reply, String text) {
         return new Reply((String.valueOf(reply.type()) + text.length() + "\r\n" + text + "\r\n").getBytes(ISO_8859_1));
     }
 }
