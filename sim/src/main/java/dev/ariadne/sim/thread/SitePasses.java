@@ -56,7 +56,7 @@ final class SitePasses {
     private void declareEntryClass() {
         WALKER.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                         .takeWhile(type -> type != Thread.class)
-                        .filter(SitePasses::isOfProgram)
+                        .filter(ProgramLoaders::isProgram)
                         .reduce((inner, outer) -> outer))
                 .ifPresent(entry -> {
                     schedule.declareOwn(entry.getName());
@@ -66,6 +66,9 @@ final class SitePasses {
 
     /** Passes a switch point, at which the thread may be held or preempted. */
     void point(Use use) {
+        if (thread.mayBeLoadingClass && thread.hasExtraPoints && isLoadingClass()) {
+            return;
+        }
         Site site = current();
         Site before = previous == null ? site : previous;
         previous = site;
@@ -91,6 +94,17 @@ final class SitePasses {
             thread.holdFor(1); // the fault begins in an event of its own
         }
         letTimePassIfSpinning(site);
+    }
+
+    /**
+     * The JVM holds a lock of its own while it links a class and calls a loader. Another thread that needs the class would block where the
+     * scheduler cannot see it, so threads do not switch inside a loader.
+     */
+    private boolean isLoadingClass() {
+        thread.mayBeLoadingClass = SimThread.simulate(() -> WALKER.walk(frames -> frames.anyMatch(frame ->
+                ClassLoader.class.isAssignableFrom(frame.getDeclaringClass())
+                        && frame.getMethodName().equals("loadClass"))));
+        return thread.mayBeLoadingClass;
     }
 
     private void hold(Site site, Site before, long nanos) {
@@ -136,14 +150,10 @@ final class SitePasses {
     /** Hashes the innermost frames of the program that have source lines. */
     private static int callers() {
         return WALKER.walk(frames -> frames.takeWhile(frame -> frame.getDeclaringClass() != Thread.class)
-                .filter(frame -> isOfProgram(frame.getDeclaringClass()) && frame.getLineNumber() >= 0)
+                .filter(frame -> ProgramLoaders.isProgram(frame.getDeclaringClass()) && frame.getLineNumber() >= 0)
                 .limit(CALLERS)
                 .mapToInt(frame -> frame.getClassName().hashCode() + frame.getLineNumber())
                 .reduce(0, (hash, frame) -> 31 * hash + frame));
-    }
-
-    private static boolean isOfProgram(Class<?> type) {
-        return ProgramLoaders.owner(type.getClassLoader()) != null;
     }
 
     void beforeWait() {

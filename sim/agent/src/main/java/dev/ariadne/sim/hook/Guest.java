@@ -29,6 +29,9 @@ public abstract class Guest {
     /** Whether this thread stops at the switch points that the legacy scheduler does not have. */
     public boolean hasExtraPoints;
 
+    /** Set when this thread enters one of the program's own class loaders. The scheduler clears it. */
+    public boolean mayBeLoadingClass;
+
     /** The JDK collection that the program has called last, if the run interleaves fields. */
     @Nullable
     Object collection;

@@ -148,10 +148,20 @@ public final class ProgramLoaders {
 
     /** Whether a loader is asked for a hook. Every loader must find the hooks, and the program must not see the request. */
     public static boolean isHook(ClassLoader loader, @Nullable String className) {
-        return isHook(className);
+        boolean isOwnLoader = registration(loader) != null && !(loader instanceof ProgramLoader);
+        return isOwnLoader ? isHook(className) : isInHooks(className);
     }
 
+    /** Called at the start of {@code loadClass} in a loader that a program has created. */
     public static boolean isHook(@Nullable String className) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.mayBeLoadingClass = true;
+        }
+        return isInHooks(className);
+    }
+
+    private static boolean isInHooks(@Nullable String className) {
         return className != null && className.startsWith(HOOKS);
     }
 
