@@ -109,7 +109,7 @@ public final class Sim {
         supervisor = new Supervisor(world, network, new Uncaught(checks, () -> healed, workload::exited));
         supervisor.buggify(buggify);
         network.onRequest(id -> {
-            if (!supervisor.exposed().contains(id)) {
+            if (supervisor.isSpared(id)) {
                 workload.requestSent();
             }
         });

@@ -88,6 +88,12 @@ public final class Supervisor {
                 .toList();
     }
 
+    /** Returns whether random faults never target a process. */
+    @Internal
+    public boolean isSpared(int id) {
+        return process(id).spared;
+    }
+
     /** Boots a process that is down. */
     public void start(int id) {
         SimProcess process = process(id);

@@ -14,6 +14,9 @@ public final class Site {
     final boolean isOwn;
     final long firstNanos;
 
+    /** Copied from {@link #code}, which would cost a cache miss at every pass. */
+    private final boolean isVolatileRead;
+
     /** A hash of the name, which is the same in every JVM. */
     final long key;
 
@@ -41,11 +44,16 @@ public final class Site {
         this.machine = machine;
         this.code = code;
         this.isOwn = isOwn;
+        isVolatileRead = code.kind() == CodeSite.Kind.VOLATILE_READ;
         key = Mixer.mix(name.hashCode());
     }
 
     public CodeSite code() {
         return code;
+    }
+
+    public boolean isVolatileRead() {
+        return isVolatileRead;
     }
 
     public boolean isOwn() {

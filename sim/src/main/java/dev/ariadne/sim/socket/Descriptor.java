@@ -75,6 +75,8 @@ abstract class Descriptor {
     /** Signals that further operations may have become ready. */
     final void changed() {
         waiting.wakeAll();
-        watchers.forEach(Descriptor::changed);
+        for (int i = 0; i < watchers.size(); i++) {
+            watchers.get(i).changed();
+        }
     }
 }

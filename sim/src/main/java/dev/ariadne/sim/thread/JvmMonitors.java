@@ -19,7 +19,7 @@ final class JvmMonitors {
      */
     static @Nullable Object keepOut(SimThread thread) {
         Thread real = thread.place();
-        if (thread.isCarried() && real.getState() != Thread.State.BLOCKED) {
+        if (thread.isCarried() ? real.getState() != Thread.State.BLOCKED : !ThreadHooks.mayBeBlockedInJvm(real)) {
             return null;
         }
         LockInfo lock = awaited(thread, real);

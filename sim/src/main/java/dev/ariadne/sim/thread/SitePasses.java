@@ -1,6 +1,5 @@
 package dev.ariadne.sim.thread;
 
-import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
@@ -124,7 +123,7 @@ final class SitePasses {
     }
 
     private void letTimePassIfSpinning(Site site) {
-        if (site.code().kind() != CodeSite.Kind.VOLATILE_READ) {
+        if (!site.isVolatileRead()) {
             volatileReads = 0;
         } else if (thread.hasExtraPoints && ++volatileReads > VOLATILE_READS_MAX) {
             volatileReads = 0;

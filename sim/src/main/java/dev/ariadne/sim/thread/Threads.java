@@ -62,12 +62,16 @@ public final class Threads {
 
     private int eagerPreemptions;
 
-    private final List<SimThread> ready = new ArrayList<>();
+    private final ArrayList<SimThread> ready = new ArrayList<>();
 
     /** The live threads, in the order in which they were started. */
-    private final List<SimThread> all = new ArrayList<>();
+    private final ArrayList<SimThread> all = new ArrayList<>();
 
     private @Nullable SimThread running;
+
+    /** The position of the thread that {@link #isStuck} last found able to continue. */
+    private int lastIndependent;
+
     private boolean sliceIsDue;
     private boolean ended;
 
@@ -165,8 +169,11 @@ public final class Threads {
         if (ended || !ready.isEmpty() || all.isEmpty()) {
             return false;
         }
-        for (SimThread thread : all) { // this runs after every slice
-            if (!thread.dependsOnThreads()) {
+        if (lastIndependent < all.size() && !all.get(lastIndependent).dependsOnThreads()) {
+            return false; // this method runs after every slice
+        }
+        for (lastIndependent = 0; lastIndependent < all.size(); lastIndependent++) {
+            if (!all.get(lastIndependent).dependsOnThreads()) {
                 return false;
             }
         }

@@ -40,6 +40,8 @@ public final class WaitingThreads {
 
     /** Wakes all waiting threads, so that they check their conditions again. */
     public void wakeAll() {
-        List.copyOf(threads).forEach(SimThread::wake);
+        for (int i = 0; i < threads.size(); i++) { // a thread leaves the list only when it runs again
+            threads.get(i).wake();
+        }
     }
 }

@@ -21,6 +21,12 @@ public final class ThreadHooks {
     /** The method that later JDKs call after an interrupt, or null. */
     private static final @Nullable Method POST_INTERRUPT = methodOfBlocker("postInterrupt");
 
+    /** The offset of the JVM's status of a thread, or -1 if this JDK keeps it in another object. */
+    private static final long STATUS =
+            Runtime.version().feature() < 19 ? Guest.UNSAFE.objectFieldOffset(Thread.class, "threadStatus") : -1;
+
+    private static final int BLOCKED_ON_MONITOR = 0x400;
+
     private ThreadHooks() {}
 
     private static long idOffset() {
@@ -107,6 +113,11 @@ public final class ThreadHooks {
 
     public static long number(Thread thread) {
         return Guest.UNSAFE.getLong(thread, ID) & NUMBER;
+    }
+
+    /** Returns false if a real thread is certainly not blocked on a monitor. This is much cheaper than the JVM's management interface. */
+    public static boolean mayBeBlockedInJvm(Thread thread) {
+        return STATUS < 0 || (Guest.UNSAFE.getIntVolatile(thread, STATUS) & BLOCKED_ON_MONITOR) != 0;
     }
 
     /** Returns the ID by which the JVM's management interface finds a thread. */
