@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +56,15 @@ class RejectionTest {
                 .contains("\"drop database other\", because it waits for the server's background processes");
         assertThat(Runs.outcome(new Runs(RejectionTest.class, "replicates").seed(1, new Trace())))
                 .contains("cannot run a replication connection");
+    }
+
+    @Test
+    void a_wiped_disk_is_rejected() {
+        assertThat(outcome(sim -> {
+                    Postgres.on(sim, "db");
+                    sim.run(Faults.of(FaultKind.WIPE).during(Duration.ofSeconds(2)));
+                }))
+                .contains("The fault WIPE hit PostgreSQL on db");
     }
 
     @Test

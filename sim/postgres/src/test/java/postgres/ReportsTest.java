@@ -90,6 +90,7 @@ class ReportsTest {
                 .anyMatch(line -> line.matches(" +[0-9.]+ s \\| +\\| update account set balance = \\d+ where id = 1"))
                 .anyMatch(line -> line.matches(".*at Jdbc.java:\\d+, called from Bank.java:\\d+"));
         assertThat(trace).anyMatch(line -> line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
+        assertThat(trace).anyMatch(line -> line.endsWith("where id = 1\" waits (transactionid)"));
         assertThat(new Page("title", "", chronicle).html())
                 .contains("<table class=\"sides\">", "1 row: balance=0", "called from Bank.java:");
     }

@@ -9,6 +9,7 @@ import static postgres.Jdbc.state;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import java.io.StringReader;
@@ -117,6 +118,24 @@ class ServerTest {
         sim.after(Duration.ofSeconds(7), () -> db.execute("commit"));
         assertThat(sim.call(() -> timed(() -> sql(connect(), "select balance from account for update"))))
                 .isEqualTo("5 after 7 s");
+    }
+
+    @SimTest(seeds = 1)
+    void keepalives_release_the_locks_of_a_client_that_lost_power(Sim sim) {
+        Postgres.on(sim, "db", SCHEMA)
+                .setting("tcp_keepalives_idle", "10")
+                .setting("tcp_keepalives_interval", "2s")
+                .setting("tcp_keepalives_count", "5");
+        Machine holder = sim.client("holder", () -> {
+            sql(connect(), "begin; lock account");
+            Thread.sleep(60_000);
+        });
+        sim.after(Duration.ofMillis(500), holder::powerOff);
+        sim.client("waiter", () -> {
+            Thread.sleep(1_000);
+            assertThat(timed(() -> state(connect(), "select * from account"))).isEqualTo("ok after 19 s");
+        });
+        sim.run();
     }
 
     @SimTest(seeds = 1)

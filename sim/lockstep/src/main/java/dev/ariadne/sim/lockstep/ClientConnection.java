@@ -27,6 +27,12 @@ public final class ClientConnection {
     boolean isClosed;
     boolean isReset;
 
+    @Nullable
+    KeepAlive keepAlive;
+
+    /** The TCP keepalive options of a connection. */
+    public record KeepAlive(int idleSeconds, int intervalSeconds, int probes) {}
+
     ClientConnection(World world, String protocol, int server, int serverPort, int client, int clientPort) {
         this.world = world;
         this.protocol = protocol;
@@ -51,6 +57,18 @@ public final class ClientConnection {
         world.trace().recordUnhashed(world.now(), protocol, server, client, Arrays.hashCode(data), line);
         if (!isClosed && data.length > 0) {
             output.add(ByteBuffer.wrap(data));
+        }
+    }
+
+    /** Makes the machine detect a client that has vanished. It must be called during {@link RealServer#accept}. */
+    public void keepAlive(KeepAlive options) {
+        keepAlive = options;
+    }
+
+    /** Adds a line about this connection to the trace, without changing the hash. */
+    public void trace(Supplier<String> text) {
+        if (world.trace().isTold()) {
+            world.trace().tell(world.now(), protocol, server, client, text.get());
         }
     }
 

@@ -74,21 +74,24 @@ public final class NativeCode {
         String name = sourceName.replace(".c", "-") + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)) + suffix;
         Path result = cache().resolve(name);
         if (!Files.exists(result)) {
+            createCache();
             compile(sourceName, source, options, result);
         }
         return result;
     }
 
-    private static Path cache() throws ServerException {
+    private static Path cache() {
         String common = Objects.requireNonNullElse(
                 System.getenv("XDG_CACHE_HOME"), System.getProperty("user.home") + "/.cache");
-        Path folder = Path.of(System.getProperty(CACHE_PROPERTY, common + "/ariadne")).toAbsolutePath();
-        try {
-            return Files.isDirectory(folder) ? folder : Files.createDirectories(folder);
-        } catch (IOException e) {
+        return Path.of(System.getProperty(CACHE_PROPERTY, common + "/ariadne")).toAbsolutePath();
+    }
+
+    private static void createCache() throws ServerException {
+        Path folder = cache();
+        if (!folder.toFile().mkdirs() && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
             throw new ServerException(
                     Reason.UNAVAILABLE,
-                    "Ariadne cannot create " + folder + " for its native code, so name a writable folder with -D"
+                    "Ariadne cannot write its native code to " + folder + ", so name a writable folder with -D"
                             + CACHE_PROPERTY + ".");
         }
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /** The program of a {@link Bridge}'s machine. It copies bytes between simulated sockets and the real server. */
@@ -137,6 +138,13 @@ final class Relay {
             InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
             client = bridge.connection(IpAddress.of(remote.getAddress()).host(), remote.getPort());
             bridge.step(() -> session = bridge.server().accept(client));
+            ClientConnection.KeepAlive keepAlive = client.keepAlive;
+            if (keepAlive != null) {
+                channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, keepAlive.idleSeconds());
+                channel.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, keepAlive.intervalSeconds());
+                channel.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, keepAlive.probes());
+                channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+            }
         }
 
         boolean hasNews() {

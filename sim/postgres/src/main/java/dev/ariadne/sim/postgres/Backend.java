@@ -25,6 +25,9 @@ final class Backend {
         /** Receives the output of a turn. It must not cause turns. */
         void output(byte[] data) throws IOException;
 
+        /** Is called when a statement begins to wait, with PostgreSQL's name of the event. */
+        default void waits(String event) {}
+
         /** Is called when the backend has exited. */
         void exited();
 
@@ -117,6 +120,7 @@ final class Backend {
     private void run(ByteBuffer turn, IntConsumer onSignal) throws IOException {
         Watchdog watchdog = new Watchdog(() -> serverName + " did not finish " + owner.task());
         channel.write(turn, watchdog);
+        String earlierEvent = waitEvent;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         for (boolean isRunning = true; isRunning; ) {
             ByteBuffer header = read(8, watchdog);
@@ -149,6 +153,8 @@ final class Backend {
         }
         if (hasExited) {
             owner.exited();
+        } else if (!waitEvent.equals(earlierEvent) && !waitEvent.equals("ClientRead")) {
+            owner.waits(waitEvent);
         }
     }
 

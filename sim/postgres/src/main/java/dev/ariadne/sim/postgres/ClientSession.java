@@ -108,6 +108,11 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
     }
 
     @Override
+    public void waits(String event) {
+        client.trace(() -> task() + " waits (" + event + ")");
+    }
+
+    @Override
     public void exited() {
         client.close();
         if (backend != null) {

@@ -163,7 +163,11 @@ final class Conversation {
             listener.noted("encryption declined");
         }
         for (Message message; (message = responses.next()) != null; ) {
-            response(message, pending.peek());
+            try {
+                response(message, pending.peek());
+            } catch (BufferUnderflowException e) {
+                listener.noted("malformed message");
+            }
         }
     }
 

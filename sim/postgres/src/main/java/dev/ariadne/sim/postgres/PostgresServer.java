@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
+import dev.ariadne.sim.lockstep.ServerException;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.HashMap;
@@ -53,6 +54,11 @@ final class PostgresServer implements RealServer {
 
     @Override
     public void start() throws IOException {
+        if (bridge.sim().supervisor().process(bridge.machine().id()).disk().wipes() > 0) {
+            throw new ServerException(
+                    ServerException.Reason.NOT_SIMULATED,
+                    "The fault WIPE hit " + name() + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
+        }
         if (cluster == null) {
             cluster = image.copy();
             backends = new Backends(
@@ -77,6 +83,10 @@ final class PostgresServer implements RealServer {
 
     @Override
     public Session accept(ClientConnection client) {
+        ClientConnection.KeepAlive keepAlive = settings.keepAlive();
+        if (keepAlive != null) {
+            client.keepAlive(keepAlive);
+        }
         return new ClientSession(this, client);
     }
 

@@ -1,10 +1,12 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.lockstep.ClientConnection.KeepAlive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The configuration parameters of one server. */
 final class Settings {
@@ -59,7 +61,26 @@ final class Settings {
             throw new IllegalArgumentException("The PostgreSQL setting " + key + " must remain '" + FIXED.get(key)
                     + "', because the server must be private and deterministic. Remove this call.");
         }
+        if (key.startsWith("tcp_keepalives_") && !value.matches("\\d{1,4}s?")) {
+            throw new IllegalArgumentException(
+                    "The PostgreSQL setting " + key + " must be a number below 10000, but is '" + value + "'.");
+        }
         values.put(key, value);
+    }
+
+    /**
+     * Returns the options for the simulated connections, because PostgreSQL ignores them on a Unix socket. Returns null for Linux's default of
+     * two hours, which a run does not reach.
+     */
+    @Nullable
+    KeepAlive keepAlive() {
+        int idle = keepAliveOption("idle", 0);
+        return idle == 0 ? null : new KeepAlive(idle, keepAliveOption("interval", 75), keepAliveOption("count", 9));
+    }
+
+    private int keepAliveOption(String name, int systemDefault) {
+        int value = Integer.parseInt(values.getOrDefault("tcp_keepalives_" + name, "0").replace("s", ""));
+        return value == 0 ? systemDefault : value;
     }
 
     /** Returns the options of the program {@code postgres}. */

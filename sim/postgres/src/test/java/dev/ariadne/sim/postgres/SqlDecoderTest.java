@@ -1,0 +1,76 @@
+package dev.ariadne.sim.postgres;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SqlDecoderTest {
+    private static final byte[] STARTUP = Message.startup("alice", "app");
+    private static final byte[] READY = messages("ZI");
+
+    /** Executes {@code select $1} with the text "it's", and then "commit". */
+    private static final byte[] REQUESTS = messages(
+            "P\0select  $1 -- comment\0\0\0",
+            "B\0\0\0\0\0\1\0\0\0\4it's\0\0",
+            "E\0\0\0\0\0",
+            "P\0commit\0\0\0",
+            "B\0\0\0\0\0\0\0\0",
+            "E\0\0\0\0\0",
+            "S");
+
+    private static final byte[] RESPONSES = messages("1", "2", "D\0\1\0\0\0\4it's", "CSELECT 1\0", "1", "2", "CCOMMIT\0", "ZI");
+
+    /** Encodes messages whose first character is their type. */
+    private static byte[] messages(String... texts) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (String text : texts) {
+            bytes.writeBytes(new Message(text.charAt(0), 0, text.substring(1).getBytes(ISO_8859_1)).encode());
+        }
+        return bytes.toByteArray();
+    }
+
+    private static SqlDecoder connected() {
+        SqlDecoder decoder = new SqlDecoder();
+        assertThat(decoder.request(STARTUP, STARTUP.length)).isEqualTo("connect to app as alice");
+        assertThat(decoder.response(READY, READY.length)).isEmpty();
+        return decoder;
+    }
+
+    @Test
+    void messages_can_arrive_one_byte_at_a_time() {
+        SqlDecoder decoder = connected();
+        StringBuilder text = new StringBuilder();
+        for (byte next : REQUESTS) {
+            text.append(decoder.request(new byte[] {next}, 1));
+        }
+        assertThat(text).hasToString("select 'it''s'commit");
+        assertThat(decoder.response(RESPONSES, RESPONSES.length)).isEqualTo("1 row: it's; COMMIT");
+    }
+
+    @Test
+    void an_error_skips_the_rest_of_a_pipeline() {
+        SqlDecoder decoder = connected();
+        decoder.request(REQUESTS, REQUESTS.length);
+        byte[] error = messages("ESERROR\0C40P01\0Mdeadlock detected\0\0", "ZE");
+        assertThat(decoder.response(error, error.length)).isEqualTo("ERROR 40P01: deadlock detected");
+        decoder.request(REQUESTS, REQUESTS.length);
+        assertThat(decoder.response(RESPONSES, RESPONSES.length)).isEqualTo("1 row: it's; COMMIT");
+    }
+
+    @Test
+    void corrupted_data_gives_one_line_and_no_exception() {
+        Random random = new Random(1);
+        for (int i = 0; i < 2_000; i++) {
+            byte[] requests = REQUESTS.clone();
+            byte[] responses = RESPONSES.clone();
+            requests[random.nextInt(requests.length)] = (byte) random.nextInt();
+            responses[random.nextInt(responses.length)] = (byte) random.nextInt();
+            SqlDecoder decoder = connected();
+            assertThat(decoder.request(requests, requests.length) + decoder.response(responses, responses.length))
+                    .doesNotContain("\n");
+        }
+    }
+}
