@@ -92,7 +92,7 @@ class ReportsTest {
         assertThat(trace).anyMatch(line -> line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
         assertThat(trace).anyMatch(line -> line.endsWith("where id = 1\" waits (transactionid)"));
         assertThat(new Page("title", "", chronicle).html())
-                .contains("<table class=\"sides\">", "1 row: balance=0", "called from Bank.java:");
+                .contains("<table class=\"sides\">", "BEGIN; 1 row: balance=0 (receive from db:5432)", "called from Bank.java:");
     }
 
     @Test

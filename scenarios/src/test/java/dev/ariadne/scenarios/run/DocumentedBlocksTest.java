@@ -114,6 +114,9 @@ class DocumentedBlocksTest {
                     operations.md | 2026-11-22T16:00 | example
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
+                    postgres.md | @SimTest | .ci/servers
+                    postgres.md | Lost update | example
+                    postgres.md | .ci/servers | .ci/run
                     races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
                     raft.md |  | NotesNodeTest

@@ -121,7 +121,7 @@ final class ProgramTimeline {
 
     private Entry entry(Activity activity) {
         int key = -activity.number();
-        String text = Abbreviation.middle(activity.description(), TEXT_MAX);
+        String text = Abbreviation.middle(describe(activity), TEXT_MAX);
         String source = source(activity.origin());
         String kind = kind(activity.kind());
         int machine = activity.machine();
@@ -137,6 +137,14 @@ final class ProgramTimeline {
             return new Entry(key, 0, activity.time(), kind, machine, peer, text, source);
         }
         return new Entry(key, 0, activity.time(), kind, machine, 0, text, source);
+    }
+
+    /** A lane has room for only the start of a text, so a statement or its result comes before the address. */
+    private String describe(Activity activity) {
+        String full = activity.description();
+        return chronicle.isDecoded(activity)
+                ? activity.text() + " (" + full.substring(0, full.indexOf(',')) + ")"
+                : full;
     }
 
     /** Returns the name by which the page's script chooses a track and a symbol. */

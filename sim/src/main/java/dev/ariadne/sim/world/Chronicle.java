@@ -103,6 +103,16 @@ public final class Chronicle {
         return attachments.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
+    /** Returns whether an activity's text is from a {@link ProtocolDecoder}. A connection's ID ends with the server's machine and port. */
+    @Internal
+    public boolean isDecoded(Activity activity) {
+        List<Integer> server = List.of((int) activity.id() >>> 16, (int) activity.id() & 0xffff);
+        return activity.kind().category() == Activity.Category.NETWORK
+                && activity.bytes() > 0
+                && !activity.text().isEmpty()
+                && decoders.containsKey(server);
+    }
+
     void watch(Consumer<Event> watcher) {
         watchers.add(watcher);
     }

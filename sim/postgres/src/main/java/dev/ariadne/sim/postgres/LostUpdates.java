@@ -128,7 +128,7 @@ final class LostUpdates implements CauseFinder {
         List<Step> right = victim.shown(step -> isOfTable(step, loss.write));
         List<String> details = new ArrayList<>();
         details.add("A read the row" + loss.read.step.at() + ".");
-        details.add("B committed its update" + loss.victim.step.at() + ".");
+        details.add("B updated it" + loss.victim.step.at() + ", and committed.");
         details.add("A overwrote it" + loss.write.step.at() + ".");
         details.add("To prevent this, read with FOR UPDATE, check a version column, or compute the value in the UPDATE.");
         if (count > 1) {
