@@ -69,6 +69,20 @@ class ClassLoadingTest {
         assertThat(sim.warnings()).isEmpty();
     }
 
+    @Test
+    void a_run_has_the_same_hash_with_and_without_reuse() throws Exception {
+        String program = GeneratedClassCases.class.getName();
+        Sim reusing = twice(getClass().getClassLoader(), program, new ArrayList<>());
+        System.setProperty("sim.reuseClasses", "false");
+        try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
+            Sim fresh = twice(loader, program, new ArrayList<>());
+            assertThat(fresh.warnings()).singleElement().asString().contains("-Dsim.reuseClasses=false");
+            assertThat(fresh.world().trace().hash()).isEqualTo(reusing.world().trace().hash());
+        } finally {
+            System.clearProperty("sim.reuseClasses");
+        }
+    }
+
     /** Links a call site to a counter, which a later process must not inherit. */
     public static final class Bootstraps {
         private Bootstraps() {}

@@ -33,7 +33,7 @@ final class GeneratedClasses {
     /** Gives a new class an alias if that is possible, and returns the class file to define. */
     byte[] add(byte[] file) {
         String type = ProgramClasses.nameOf(file);
-        if (!mayHaveAlias(type)) {
+        if (!program.reusesClasses() || !mayHaveAlias(type)) {
             return file;
         }
         aliased.add(type);

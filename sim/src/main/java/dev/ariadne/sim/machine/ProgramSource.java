@@ -31,6 +31,7 @@ final class ProgramSource {
     private final Map<String, Optional<ClassFile>> files;
     private final Map<String, CodeLocation> locations;
     private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
+    private final boolean reusesClasses = !"false".equals(System.getProperty("sim.reuseClasses"));
     private final ArrayDeque<ProgramSpace> idle = new ArrayDeque<>();
 
     /** The same program, rewritten for tests. */
@@ -75,6 +76,10 @@ final class ProgramSource {
     /** Whether machines use the test's own copy of a class, as they do for the JDK. */
     static boolean isShared(String className) {
         return SharedClasses.contains(className.replace('.', '/'));
+    }
+
+    boolean reusesClasses() {
+        return reusesClasses;
     }
 
     ClassLoader parent() {

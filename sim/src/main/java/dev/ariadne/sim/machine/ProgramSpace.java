@@ -56,6 +56,9 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         this.program = program;
         generated = new GeneratedClasses(program);
         setDefaultAssertionStatus(true); // regardless of the JVM's options
+        if (!program.reusesClasses()) {
+            preventReuse("-Dsim.reuseClasses=false is set");
+        }
     }
 
     ProgramSource program() {

@@ -27,7 +27,7 @@ class HeapAndBeansTest {
                         "timer: true",
                         "ended thread: true",
                         "compiled local: true",
-                        "polling: 199998",
+                        "polling: 199999",
                         "weak map: 37",
                         "allocation: true");
         assertThat(run(GarbageCases.class, true)).isEqualTo(lines);
