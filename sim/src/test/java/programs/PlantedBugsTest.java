@@ -21,7 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Checks that some seed finds each planted bug, that its replay is identical, and that the corrected program passes. */
 class PlantedBugsTest {
-    private static final Pattern SEED = Pattern.compile("-Dsim.seed=(\\d+)");
+    private static final Pattern SEED = Pattern.compile("\\(seed (\\d+), at");
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");
     private static final Pattern HASH = Pattern.compile("hash [0-9a-f]{16}\n");
 

@@ -31,7 +31,6 @@ final class HoldGenerator {
     private static final int REPEATS_MAX = 500;
 
     private final World world;
-    private final Draws draws;
     private final long salt;
 
     /** The chance of a hold at the first choices of a run: 1/2, 1/4 or 1/8. */
@@ -82,7 +81,7 @@ final class HoldGenerator {
 
     HoldGenerator(World world, long longestNanos) {
         this.world = world;
-        draws = world.draws("schedule.holds");
+        Draws draws = world.draws("schedule.holds");
         salt = draws.nextLong();
         density = 1.0 / (2 << draws.nextInt(3));
         longest(longestNanos);
@@ -106,18 +105,20 @@ final class HoldGenerator {
         boolean isNew = (site.contexts & bit) == 0;
         if (isNew || --site.passesUntilChoice <= 0) {
             site.contexts |= bit;
+            // Each choice has its own stream, so that a change at one site does not move the holds at all others.
+            Draws draws = world.draws("schedule.hold", site.machine, site.key, site.passes);
             site.passesUntilChoice = 1 + draws.nextLong(site.passes);
             boolean isPromising = isNew && !site.code.releasesLock();
             double chance = (site.isOwn ? ownCode : libraries).next() / (isPromising ? 1 : PENALTY);
             // A thread that has just sent a request may be overtaken by the response.
             if (draws.chance(previous.use == SiteCoverage.Use.SEND ? Math.min(0.5, 4 * chance) : chance)) {
-                return begin(site, context, thread);
+                return begin(site, context, thread, draws);
             }
         }
         return site.rules.isEmpty() ? Schedule.NO_HOLD : repeat(site, context, thread);
     }
 
-    private long begin(Site site, long context, int thread) {
+    private long begin(Site site, long context, int thread, Draws draws) {
         long limit = Math.max(2, longestNanos >> draws.nextInt(OCTAVES));
         long nanos = draws.nextLong(limit / 2, limit);
         if (!charge(nanos)) {
@@ -159,6 +160,6 @@ final class HoldGenerator {
 
     /** Returns whether a wait ends spuriously. Waits in libraries never do, because their users cannot fix them. */
     boolean wakesUpAt(Site site) {
-        return site.isOwn && draws.chance(WAKE_UP_CHANCE / site.waits);
+        return site.isOwn && world.draws("schedule.wake-up", site.machine, site.key, site.waits).chance(WAKE_UP_CHANCE / site.waits);
     }
 }

@@ -81,7 +81,7 @@ final class SitePasses {
         if (nanos == Schedule.NO_HOLD && threads.areSeveral()) {
             nanos = schedule.generatedHold(site, before, start == null ? site : start, thread.number());
         }
-        if (nanos == Schedule.NO_HOLD && threads.preempts(site.isOwn())) {
+        if (nanos == Schedule.NO_HOLD && threads.preempts(site)) {
             nanos = 0;
         }
         if (nanos != Schedule.NO_HOLD) {

@@ -6,6 +6,7 @@ import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.schedule.MachineSites;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
@@ -31,6 +32,11 @@ public final class Threads {
 
     /** Half of the processes switch threads at every one of their first points in the user's code, which finds races that need several switches. */
     private static final int EAGER_PREEMPTIONS = 100;
+
+    /** A switch is the most expensive step of a run, so preemptions at a site become rarer after each this many passes, down to a limit. */
+    private static final int HOT_SITE_PASSES = 128;
+
+    private static final int HOT_SITE_RARITY = 16;
 
     final ThreadedHost host;
     final ThreadOwner owner;
@@ -250,14 +256,17 @@ public final class Threads {
     }
 
     /** Returns whether to preempt the running thread at this scheduling point. */
-    boolean preempts(boolean isInOwnCode) {
+    boolean preempts(Site site) {
         if (ready.isEmpty() || scheduling() == Scheduling.PLANNED) {
             return false;
-        } else if (isInOwnCode && eagerPreemptions > 0) {
+        } else if (scheduling() == Scheduling.LEGACY) {
+            return preemption.nextInt(placesPerPreemption) == 0;
+        } else if (site.isOwn() && eagerPreemptions > 0) {
             eagerPreemptions--;
             return true;
         }
-        return preemption.nextInt(placesPerPreemption) == 0;
+        int rarity = (int) Math.min(HOT_SITE_RARITY, 1 + site.passes() / HOT_SITE_PASSES);
+        return preemption.nextInt(placesPerPreemption * rarity) == 0;
     }
 
     /** Reads the local monotonic clock, which advances slightly with every reading. */
