@@ -38,10 +38,13 @@ final class DiskCalls {
     @Nullable
     LongSupplier timeOfDay;
 
-    /** The files that have unsettled changes, and possibly some others. */
+    /** The files with changes that a crash could still undo. The set may also contain other files. */
     private final TreeMap<Long, SimFile> unsettled = new TreeMap<>();
 
-    /** The unsettled files that have been synced. A program may leave many others behind, which it deleted without a sync. */
+    /**
+     * The members of {@link #unsettled} that have been synced. They are tracked separately, because a program may
+     * delete many other files without syncing them.
+     */
     private final TreeMap<Long, SimFile> decided = new TreeMap<>();
 
     /** Describes what each file lost in the last crash; empty unless the run is traced. */
@@ -50,10 +53,10 @@ final class DiskCalls {
     private int incarnation;
     private long nextNodeId;
 
-    /** The end times of the successful syncs that are not settled yet, in order. */
+    /** The end times of the successful syncs that a crash could still undo, in order. */
     private final ArrayDeque<Long> pendingSyncs = new ArrayDeque<>();
 
-    /** Counts settled syncs, write-backs and crashes. */
+    /** Counts the crashes, write-backs and syncs that have changed the durable state. */
     private long settledVersion;
 
     /** Nothing is written back without a sync before this time. */
@@ -69,7 +72,7 @@ final class DiskCalls {
         names = new DirectoryTree();
     }
 
-    /** Creates the state of a fork. */
+    /** Creates a copy of the state for a fork of the disk. */
     DiskCalls(DiskCalls origin, DiskFaults faults) {
         world = origin.world;
         diskId = origin.diskId;
@@ -85,7 +88,7 @@ final class DiskCalls {
         findUnsettled();
     }
 
-    /** Rebuilds the sets of unsettled files from the files that are still reachable. */
+    /** Rebuilds the sets of files with pending changes from the files that are still reachable. */
     private void findUnsettled() {
         unsettled.clear();
         names.files().stream().filter(SimFile::isUnsettled).forEach(file -> unsettled.put(file.id, file));
@@ -157,9 +160,9 @@ final class DiskCalls {
         unseenSince = Math.min(unseenSince, world.now());
     }
 
-    /** Returns the space that the visible files take. */
+    /** Returns the disk space that the files use, as programs see them. */
     long used() {
-        TreeMap<Long, SimFile> files = new TreeMap<>(); // some may have several names
+        TreeMap<Long, SimFile> files = new TreeMap<>(); // a file may have several names
         names.byPath(false).values().forEach(file -> files.put(file.id, file));
         return files.values().stream().mapToLong(SimFile::allocated).sum();
     }
@@ -179,7 +182,7 @@ final class DiskCalls {
         }
     }
 
-    /** Truncates a file that is already empty. Only ext4 and XFS take notice. */
+    /** Truncates a file that is already empty. This has an effect only under the ext4 and XFS models. */
     void truncatedEmpty(SimFile file, long start, long end) {
         if (linux != null) {
             linux.changed(file.id, new Change.OfFile(start, end, 0, 0, null, 0, 0, true));
@@ -192,7 +195,7 @@ final class DiskCalls {
         }
     }
 
-    /** Closes a file that the given incarnation opened. It takes no time. */
+    /** Closes a file that the given incarnation opened. This takes no simulated time. */
     void closed(SimFile file, int opened) {
         if (linux != null && opened == incarnation) {
             linux.closed(clock.earliest(), file.id);
@@ -226,7 +229,10 @@ final class DiskCalls {
         names.move(start, end, from, name, to, newName, node);
     }
 
-    /** Collects the stores to the mapped pages of a range. It takes no time. */
+    /**
+     * Turns the program's writes to the memory-mapped pages of a range into unsynced file writes. This takes no
+     * simulated time.
+     */
     void collect(SimFile file, long from, long to) {
         if (file.collect(from, to, clock.earliest())) {
             changed(file, clock.earliest());
@@ -251,7 +257,7 @@ final class DiskCalls {
     // Syncs.
 
     /**
-     * Syncs a file, and its names where the rules say so.
+     * Syncs a file, and also its directory entries if the {@link DiskRules} require that.
      *
      * @param dataOnly whether the call is {@code fdatasync}, which the strict model treats like {@code fsync}
      */
@@ -292,7 +298,10 @@ final class DiskCalls {
         }
     }
 
-    /** Settles the changes that are durable at the world's time. No crash can precede that time any more. */
+    /**
+     * Merges the changes that are durable at the current simulated time into the crash-proof state. No later crash can
+     * undo them.
+     */
     void settle() {
         boolean any = rules.writesBack() && world.now() >= nextWriteBack && writeBack(world.now());
         if (linux != null && linux.advance(world.now())) {
@@ -310,7 +319,7 @@ final class DiskCalls {
         }
     }
 
-    /** Settles a file. Returns whether all its synced changes are settled. */
+    /** Merges a file's durable changes into its crash-proof state. Returns whether no synced change remains pending. */
     private boolean isSettled(SimFile file) {
         file.settle(world.now());
         if (!file.isUnsettled()) {

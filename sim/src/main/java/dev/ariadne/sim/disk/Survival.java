@@ -4,8 +4,8 @@ import dev.ariadne.sim.world.Draws;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which uncertain changes survive a power loss, and counts the lost ones. A quarter of the files lose all such changes, a quarter
- * lose none, and in the others each sector or block is chosen independently.
+ * Chooses which unsynced changes survive a power loss, and counts the lost ones. A quarter of the files lose all such
+ * changes, a quarter lose none, and in the others each sector or block is chosen independently.
  */
 final class Survival {
     private final @Nullable Draws draws;
@@ -37,7 +37,10 @@ final class Survival {
         mood = draws == null ? 0 : draws.nextInt(4);
     }
 
-    /** Returns how many of {@code count} consecutive changes survive. The first {@code certain} always do. */
+    /**
+     * Returns how many of {@code count} consecutive changes survive. At least the first {@code certain} changes
+     * survive.
+     */
     int prefix(int certain, int count) {
         int survive = draw(certain, count);
         lost += count - survive;
