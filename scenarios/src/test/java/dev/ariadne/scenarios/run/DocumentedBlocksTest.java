@@ -64,6 +64,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/conformance | by hand
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
+                    assertions.md | Assert. | AntithesisSamples
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
