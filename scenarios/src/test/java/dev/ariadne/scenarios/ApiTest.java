@@ -2,52 +2,80 @@ package dev.ariadne.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Sets;
 import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
-/** Checks that every public type of the libraries is either listed in {@code api.txt} or marked {@code @Internal}. */
-@AnalyzeClasses(
-        packages = "dev.ariadne",
-        importOptions = {DoNotIncludeTests.class, OwnMainClasses.class})
+/**
+ * Checks that every public type is either listed in {@code api.txt} or marked {@code @Internal}. It reads the compiled classes of all modules,
+ * including those that this module does not depend on.
+ */
 public class ApiTest {
-    @ArchTest
-    static void every_public_type_is_declared_or_internal(JavaClasses all) throws IOException {
-        assertThat(Sets.difference(ApiRules.unmarkedTypes(libraries(all)), declared()))
+    /** The Clojure compiler generates the classes in these packages. */
+    private static final String GENERATED = "dev\\.ariadne\\.checker\\.(knossos|elle)\\..*";
+
+    private static List<JavaClass> types;
+    private static List<Path> notBuilt;
+
+    @BeforeAll
+    static void importModules() throws IOException {
+        Path top = Path.of(System.getProperty("ariadne.top"));
+        List<Path> outputs = Pattern.compile("<module>(.*)</module>")
+                .matcher(Files.readString(top.resolve("pom.xml")))
+                .results()
+                .map(module -> top.resolve(module.group(1)))
+                .filter(module -> Files.isDirectory(module.resolve("src/main/java")))
+                .map(module -> module.resolve("target/classes/dev/ariadne"))
+                .toList();
+        notBuilt = outputs.stream().filter(Files::notExists).toList();
+        types = new ClassFileImporter()
+                .importPaths(outputs.stream().filter(Files::exists).toList()).stream()
+                        .filter(type -> !type.getName().matches(GENERATED))
+                        .toList();
+        assertThat(types).anyMatch(type -> type.isEquivalentTo(Mixer.class));
+    }
+
+    @Test
+    void every_public_type_is_declared_or_internal() throws IOException {
+        assertThat(Sets.difference(ApiRules.unmarkedTypes(types), declared()))
                 .as("Make these types package-private, mark them @Internal, or add them to api.txt")
                 .isEmpty();
     }
 
-    @ArchTest
-    static void every_declared_type_is_public_and_not_internal(JavaClasses all) throws IOException {
-        assertThat(Sets.difference(declared(), ApiRules.unmarkedTypes(libraries(all))))
+    @Test
+    void every_declared_type_is_public_and_not_internal() throws IOException {
+        assumeTrue(notBuilt.isEmpty(), "this build omits " + notBuilt);
+        assertThat(Sets.difference(declared(), ApiRules.unmarkedTypes(types)))
                 .as("api.txt lists these types, but they are missing, not public or @Internal")
                 .isEmpty();
     }
 
-    @ArchTest
-    static void no_api_signature_exposes_an_internal_type(JavaClasses all) {
-        assertThat(ApiRules.leaks(libraries(all)))
+    @Test
+    void no_api_signature_exposes_an_internal_type() {
+        assertThat(ApiRules.leaks(types))
                 .as("Mark these members @Internal, or add the exposed types to the API")
                 .isEmpty();
     }
 
-    @ArchTest
-    static void the_rules_detect_unmarked_types_and_every_kind_of_leak(JavaClasses unused) throws Exception {
+    @Test
+    void the_rules_detect_unmarked_types_and_every_kind_of_leak() throws Exception {
         JavaClasses samples = new ClassFileImporter()
                 .importClasses(
                         ApiTest.class,
@@ -67,13 +95,6 @@ public class ApiTest {
                         "Leaky.generic() exposes Mixer",
                         "Leaky.fromInternalPackage(SimThread) exposes SimThread",
                         "Leaky.throwing() exposes Hidden$Failure");
-    }
-
-    /** Omits the application {@code scenarios}, and the classes that the Clojure compiler generates. */
-    private static List<JavaClass> libraries(JavaClasses all) {
-        return all.stream()
-                .filter(type -> !type.getName().matches("dev\\.ariadne\\.(scenarios|checker\\.(knossos|elle))\\..*"))
-                .toList();
     }
 
     private static Set<String> declared() throws IOException {

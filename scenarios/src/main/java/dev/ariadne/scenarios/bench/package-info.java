@@ -1,5 +1,7 @@
 /** The command {@code bench}, which measures the simulator, the checker and the key-value store. */
+@Internal
 @NullMarked
 package dev.ariadne.scenarios.bench;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** The entry point of the command line, and the commands {@code tour}, {@code demo} and {@code torture}. */
+@Internal
 @NullMarked
 package dev.ariadne.scenarios.cli;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

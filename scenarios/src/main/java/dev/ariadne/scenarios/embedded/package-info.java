@@ -1,5 +1,7 @@
 /** Checks whether embedded storage engines keep their acknowledged data through power losses. */
+@Internal
 @NullMarked
 package dev.ariadne.scenarios.embedded;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;

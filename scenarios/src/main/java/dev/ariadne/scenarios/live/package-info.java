@@ -7,7 +7,9 @@
  * is not exact: TCP delays data that the simulated network would lose, and the operating system schedules the real
  * threads. Only the simulator can cause power failures.
  */
+@Internal
 @NullMarked
 package dev.ariadne.scenarios.live;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.NullMarked;
