@@ -1,17 +1,23 @@
 package examples;
 
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH_IN_CALL;
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH_IN_RECOVERY;
+import static dev.ariadne.sim.nemesis.FaultKind.NETWORK;
+import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
+import static dev.ariadne.sim.nemesis.FaultKind.RESET;
+import static dev.ariadne.sim.nemesis.FaultKind.SHORT_TRANSFER;
+import static dev.ariadne.sim.nemesis.FaultKind.SYNC_FAILURE;
+
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.nemesis.FaultKind;
-import dev.ariadne.sim.nemesis.FaultLimits;
+import dev.ariadne.sim.nemesis.Faults;
 import examples.lines.AppendWorkload;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
 /** Runs a thread-per-connection server with a write-ahead log under all faults that it is designed to tolerate. */
 class LedgerTest {
-    private static final long FAULTS_NANOS = 3_000_000_000L;
-
     @SimTest(seeds = 3)
     void acknowledged_additions_survive(Sim sim) {
         run(sim);
@@ -24,20 +30,13 @@ class LedgerTest {
     }
 
     private static void run(Sim sim) {
-        sim.machine("server").main(LedgerServer.class.getName(), "4000", "/ledger");
-        sim.faults(FaultLimits.upTo(FAULTS_NANOS)
-                .only(
-                        FaultKind.CRASH,
-                        FaultKind.CRASH_IN_CALL,
-                        FaultKind.CRASH_IN_RECOVERY,
-                        FaultKind.POWER_LOSS,
-                        FaultKind.RESET,
-                        FaultKind.NETWORK,
-                        FaultKind.SHORT_TRANSFER,
-                        FaultKind.SYNC_FAILURE));
-        AppendWorkload adding = new AppendWorkload(sim, 4000, 1, "server");
-        adding.start(3);
-        sim.runFor(Duration.ofNanos(FAULTS_NANOS));
-        adding.check();
+        sim.server("server", LedgerServer.class, "4000", "/ledger").readyOnPort(4000);
+        AppendWorkload appends = new AppendWorkload(sim, 4000, 1, "server");
+        sim.clients(3, client -> appends.addWhile(client.name(), client::faultsAreActive));
+
+        sim.run(Faults.of(CRASH, CRASH_IN_CALL, CRASH_IN_RECOVERY, POWER_LOSS, RESET, NETWORK, SHORT_TRANSFER, SYNC_FAILURE)
+                .during(Duration.ofSeconds(3)));
+
+        appends.checkLists();
     }
 }

@@ -1,9 +1,17 @@
 package examples;
 
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH_IN_CALL;
+import static dev.ariadne.sim.nemesis.FaultKind.NETWORK;
+import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
+import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
+import static dev.ariadne.sim.nemesis.FaultKind.RESET;
+import static dev.ariadne.sim.nemesis.FaultKind.SYNC_FAILURE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.nemesis.FaultKind;
-import dev.ariadne.sim.nemesis.FaultLimits;
+import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -13,61 +21,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Runs a Netty service under faults. */
 @Tag("live")
 class TicketTest {
-    private static final int CLIENTS = 3;
-    private static final long FAULTS_NANOS = 3_000_000_000L;
-
-    private final List<Long> given = new ArrayList<>();
-    private final Set<String> served = new HashSet<>();
-    private boolean isHealed;
-
     @SimTest(seeds = 3)
     void no_number_is_issued_twice(Sim sim) {
-        sim.machine("server").main(TicketServer.class.getName(), "8080", "/next");
-        sim.faults(FaultLimits.upTo(FAULTS_NANOS)
-                .only(
-                        FaultKind.CRASH,
-                        FaultKind.CRASH_IN_CALL,
-                        FaultKind.POWER_LOSS,
-                        FaultKind.RESET,
-                        FaultKind.NETWORK,
-                        FaultKind.PAUSE,
-                        FaultKind.SYNC_FAILURE));
-        for (int id = 0; id < CLIENTS; id++) {
-            String name = "client" + id;
-            sim.machine(name).run(() -> ask(name));
-        }
-        sim.runFor(Duration.ofNanos(FAULTS_NANOS));
-        sim.heal();
-        isHealed = true;
-        sim.always(
-                "all clients are served",
-                sim.runUntil(() -> served.size() == CLIENTS, Duration.ofSeconds(30)),
-                () -> "only " + served + " were served");
-        Set<Long> different = new HashSet<>(given);
-        sim.always(
-                "no number twice",
-                different.size() == given.size(),
-                () -> given.size() + " numbers, but " + different.size() + " different ones");
-    }
-
-    private void ask(String name) throws InterruptedException {
-        for (int count = 1; !served.contains(name); count = count * 7 % 2_003) {
-            try {
-                given.addAll(take(count));
-                if (isHealed) {
-                    served.add(name);
-                }
+        sim.server("server", TicketServer.class, "8080", "/next").readyOnPort(8080);
+        List<Long> issued = new ArrayList<>();
+        sim.clients(3, client -> {
+            for (int count = 1; client.faultsAreActive(); count = count * 7 % 2_003) {
+                int wanted = count;
+                client.attempt(() -> issued.addAll(take(wanted)));
                 Thread.sleep(5);
-            } catch (IOException e) {
-                Thread.sleep(50);
             }
-        }
+            client.retry(() -> issued.addAll(take(1)));
+        });
+
+        sim.run(Faults.of(CRASH, CRASH_IN_CALL, POWER_LOSS, RESET, NETWORK, PAUSE, SYNC_FAILURE)
+                .during(Duration.ofSeconds(3)));
+
+        assertThat(new HashSet<>(issued).size()).as("distinct numbers").isEqualTo(issued.size());
     }
 
     private static List<Long> take(int count) throws IOException {

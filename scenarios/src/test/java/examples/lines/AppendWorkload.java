@@ -1,6 +1,7 @@
 package examples.lines;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * A workload whose clients append texts to a list. It checks that no acknowledged text is missing, reordered or
@@ -50,15 +52,16 @@ public final class AppendWorkload {
         for (int id = 1; id <= clients; id++) {
             String name = "client" + id;
             acknowledged.put(name, new ArrayList<>());
-            sim.machine(name).run(() -> add(name));
+            sim.machine(name).run(() -> addWhile(name, () -> !isOver));
         }
     }
 
-    private void add(String name) throws InterruptedException {
-        List<String> mine = acknowledged.get(name);
-        for (int turn = 0; !isOver; turn++) {
+    /** Appends texts as the named client while the condition holds. Call it on the client's machine. */
+    public void addWhile(String name, BooleanSupplier condition) throws InterruptedException {
+        List<String> mine = acknowledged.computeIfAbsent(name, any -> new ArrayList<>());
+        for (int turn = 0; condition.getAsBoolean(); turn++) {
             try (LineClient server = new LineClient(servers.get(turn % servers.size()), port, TIMEOUT_MILLIS)) {
-                for (boolean isAdded = true; isAdded && !isOver; ) {
+                for (boolean isAdded = true; isAdded && condition.getAsBoolean(); ) {
                     String text = name + " at "
                             + System.nanoTime(); // always new, because a failed append may have taken effect
                     isAdded = server.ask("add " + text).get(0).matches("\\d+");
@@ -80,8 +83,15 @@ public final class AppendWorkload {
         sim.heal();
         isOver = true;
         sim.always("all clients finish", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
-        sim.machine("reader").run(this::read);
+        checkLists();
+    }
+
+    /** Checks each server's list after it has had time to catch up. The faults must have ended, and the clients finished. */
+    public void checkLists() {
+        Machine reader = sim.machine("reader");
+        reader.run(this::read);
         sim.runUntil(() -> problem().isEmpty(), PATIENCE);
+        reader.kill();
         sim.always("acknowledged texts survive", problem().isEmpty(), this::problem);
         sim.sometimes("more than 50 texts are added", lists.get(0).size() > 50);
     }

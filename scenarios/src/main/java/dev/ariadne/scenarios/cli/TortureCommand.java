@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.cli;
 
+import com.google.common.collect.ImmutableList;
 import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.live.Torture;
 import dev.ariadne.scenarios.run.Launcher;
@@ -96,6 +98,11 @@ final class TortureCommand implements Callable<Integer> {
         Path directory = out == null ? Path.of("torture-" + chosen) : out;
         if (nodes < 3 || nodes > 7) {
             throw new UsageException("--nodes must be between 3 and 7, not " + nodes);
+        }
+        List<String> kinds = ImmutableList.copyOf(new Torture.FaultNames());
+        for (String kind : only == null ? kinds : only) {
+            Arguments.require(
+                    kinds.contains(kind), "--only: unknown fault kind '" + kind + "'; the kinds are " + String.join(", ", kinds));
         }
         PrintWriter to = spec.commandLine().getOut();
         try {

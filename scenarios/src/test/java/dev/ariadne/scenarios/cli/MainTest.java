@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -45,6 +46,16 @@ class MainTest {
                 new dev.ariadne.scenarios.run.SnapshotCommand(), new SnapshotCommand());
         former.forEach((old, current) -> assertThat(new CommandLine(old).getUsageMessage())
                 .isEqualTo(new CommandLine(current).getUsageMessage()));
+    }
+
+    @Test
+    void torture_rejects_an_unknown_fault_kind_before_it_creates_its_directory(@TempDir Path folder) {
+        StringWriter err = new StringWriter();
+        Path out = folder.resolve("out");
+        String[] arguments = {"torture", "--only", "kill-all,flood", "--out", out.toString()};
+        assertThat(Main.commandLine(arguments).setErr(new PrintWriter(err, true)).execute(arguments)).isEqualTo(2);
+        assertThat(err.toString()).hasLineCount(1).contains("unknown fault kind 'flood'", "skipped-clock");
+        assertThat(out).doesNotExist();
     }
 
     @Test
