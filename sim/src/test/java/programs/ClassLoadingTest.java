@@ -69,13 +69,17 @@ class ClassLoadingTest {
         assertThat(sim.warnings()).isEmpty();
     }
 
-    @Test
-    void a_run_has_the_same_hash_with_and_without_reuse() throws Exception {
-        String program = GeneratedClassCases.class.getName();
-        Sim reusing = twice(getClass().getClassLoader(), program, new ArrayList<>());
+    @ParameterizedTest
+    @ValueSource(classes = {GeneratedClassCases.class, ClassHashes.class})
+    void a_run_has_the_same_hash_with_and_without_reuse(Class<?> main) throws Exception {
+        String program = main.getName();
+        List<String> expected = new ArrayList<>();
+        Sim reusing = twice(getClass().getClassLoader(), program, expected);
         System.setProperty("sim.reuseClasses", "false");
         try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
-            Sim fresh = twice(loader, program, new ArrayList<>());
+            List<String> printed = new ArrayList<>();
+            Sim fresh = twice(loader, program, printed);
+            assertThat(printed).isEqualTo(expected);
             assertThat(fresh.warnings()).singleElement().asString().contains("-Dsim.reuseClasses=false");
             assertThat(fresh.world().trace().hash()).isEqualTo(reusing.world().trace().hash());
         } finally {

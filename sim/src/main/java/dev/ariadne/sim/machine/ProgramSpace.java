@@ -5,7 +5,6 @@ import dev.ariadne.sim.agent.RewrittenClass;
 import dev.ariadne.sim.hook.ClassCaches;
 import dev.ariadne.sim.hook.ClassShape;
 import dev.ariadne.sim.hook.Guest;
-import dev.ariadne.sim.hook.HashHooks;
 import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoaders;
@@ -169,7 +168,6 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
                 location -> new ProtectionDomain(location.codeSource(), location.permissions(), this, null));
         fromClassPath.add(path);
         Class<?> type = defineClass(name, file.bytes(), 0, file.bytes().length, domain);
-        HashHooks.settle(type);
         defined.add(type);
         return type;
     }

@@ -36,6 +36,11 @@ final class ClassRules {
         rules.answerIf(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.isHook", "ProgramLoaders.hook");
         // Shared classes are loaded once for all runs, so loading them must not take simulated time.
         rules.outsideIf(loader + "loadClass(" + STRING + "Z)" + CLASS, "ProgramLoaders.isOfHost");
+        rules.returns(
+                loader + "defineClass(" + STRING + "[BIILjava/security/ProtectionDomain;)" + CLASS, "HashHooks.defined");
+        rules.returns(
+                "java/lang/invoke/MethodHandles$Lookup$ClassDefiner.defineClass(Z" + OBJECT + ")" + CLASS,
+                "HashHooks.defined");
         String options =
                 "Z[Ljava/lang/invoke/MethodHandles$Lookup$ClassOption;)Ljava/lang/invoke/MethodHandles$Lookup;";
         rules.replaceFirstArgument(LOOKUP + "defineHiddenClass([B" + options, "ProgramLoaders.hiddenClass");

@@ -3,6 +3,7 @@ package dev.ariadne.sim.hook;
 import java.lang.constant.Constable;
 import java.lang.invoke.MethodType;
 import java.nio.charset.Charset;
+import java.security.ProtectionDomain;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Objects;
@@ -42,8 +43,7 @@ public final class HashHooks {
                                 || Charset.class.isAssignableFrom(type));
                 return isValue ? Kind.VALUE : Kind.COMPUTED;
             }
-            boolean isShared = type == Class.class
-                    || Enum.class.isAssignableFrom(type)
+            boolean isShared = Enum.class.isAssignableFrom(type)
                     || ClassLoader.class.isAssignableFrom(type)
                     || ThreadGroup.class.isAssignableFrom(type)
                     || isStatelessLambda(type);
@@ -134,6 +134,13 @@ public final class HashHooks {
     }
 
     private static void settle(Object object, boolean needsIdentity) {
+        if (object instanceof Class<?> type) {
+            // Also outside the simulation, where the JDK hashes array, proxy and generated classes to link method handles.
+            if (hasNoHash(type)) {
+                settle(type);
+            }
+            return;
+        }
         Guest guest = Guest.current();
         if (guest == null || !hasNoHash(object)) {
             return;
@@ -173,11 +180,41 @@ public final class HashHooks {
         settle(type, Names.stable(type.getName()));
     }
 
+    /**
+     * Filters a class that a lookup has just defined. The JVM has linked it, and in doing so has assigned a random hash that no code has seen yet.
+     * A static initializer could have seen it, but the class of a lambda has none that does.
+     */
+    public static Class<?> defined(Class<?> type, Object definer, boolean isInitialized, @Nullable Object data) {
+        if (ProgramLoaders.isProgram(type) && (!isInitialized || type.getName().contains("$$Lambda"))) {
+            for (long header = UNSAFE.getLong(type, 0L);
+                    (header & 3) == 1 && !hasNoHash(header);
+                    header = UNSAFE.getLongVolatile(type, 0L)) {
+                UNSAFE.compareAndSetLong(type, 0L, header, header & ~(HASH << SHIFT));
+            }
+            settle(type);
+        }
+        return type;
+    }
+
+    /** Filters a class that a loader has just defined, before the JVM links it. */
+    public static Class<?> defined(
+            Class<?> type,
+            ClassLoader loader,
+            @Nullable String name,
+            byte[] bytes,
+            int offset,
+            int length,
+            @Nullable ProtectionDomain domain) {
+        if (ProgramLoaders.isProgram(type)) {
+            settle(type);
+        }
+        return type;
+    }
+
     private static int ofName(Object object) {
         if (object instanceof Enum<?> constant) {
             return constant.name().hashCode();
         }
-        Class<?> type = object instanceof Class<?> itself ? itself : object.getClass();
-        return Names.stable(type.getName()).hashCode();
+        return Names.stable(object.getClass().getName()).hashCode();
     }
 }
