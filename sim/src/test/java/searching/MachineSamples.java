@@ -48,6 +48,25 @@ class MachineSamples {
         }
     }
 
+    /** Appends to a log, and now and then replaces a file that it needs at its start. It deletes the old file before it renames the new one. */
+    public static final class Rotator {
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            if (!Files.exists(Path.of("log"))) {
+                Replacer.replace("state", false);
+            }
+            System.out.println(Files.readString(Path.of("state")));
+            try (FileOutputStream log = new FileOutputStream("log", true)) {
+                for (int entry = 1; ; entry++) {
+                    log.write(entry);
+                    Thread.sleep(50);
+                    if (entry % 10 == 0) {
+                        Replacer.replace("state", true);
+                    }
+                }
+            }
+        }
+    }
+
     /** Climbs a ladder of unlikely steps, and logs each. */
     public static final class Climber {
         public static void main(String[] arguments) throws InterruptedException {
@@ -82,6 +101,15 @@ class MachineSamples {
         sim.run(Faults.of(CRASH).during(Duration.ofSeconds(2)));
         assertThat(server.list(".")).contains("state");
         assertThat(server.read("state")).isEqualTo("complete");
+    }
+
+    @SimTest(seeds = 60)
+    void rotates_a_file(Sim sim) {
+        sim.server("server", Rotator.class);
+        sim.run(Faults.of(CRASH)
+                .during(Duration.ofSeconds(3))
+                .lasting(Duration.ofMillis(100))
+                .every(Duration.ofSeconds(1)));
     }
 
     @SimTest(seeds = 1)

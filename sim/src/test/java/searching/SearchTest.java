@@ -53,6 +53,14 @@ class SearchTest {
     }
 
     @Test
+    void faults_at_sites_hit_a_window_of_microseconds_that_as_many_seeds_miss() {
+        assertThat(machines.failures("rotates_a_file")).isEmpty();
+        String report = machines.failures("rotates_a_file", "guided=true").get(0);
+        assertThat(report).contains("NoSuchFileException", "Replacer.replace");
+        assertReplays(machines, "rotates_a_file", report);
+    }
+
+    @Test
     void guided_batch_does_not_depend_on_the_number_of_threads() throws IOException {
         assertThat(hosts.failures(CORRECT, "guided=true", "threads=1")).isEmpty();
         String summary = hosts.summary(CORRECT);

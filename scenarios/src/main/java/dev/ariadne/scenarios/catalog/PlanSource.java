@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.catalog;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,6 +16,11 @@ public interface PlanSource {
 
     /** Returns the plan for a seed. */
     Plan plan(long seed);
+
+    /** Returns the plan for a run of a guided search, with all its faults. By default, a continuation keeps only the earlier faults. */
+    default Plan plan(Branch branch) {
+        return branch.isFresh() ? plan(branch.given().seed()) : branch.given();
+    }
 
     /** Returns whether the plans inject faults. */
     boolean hasFaults();

@@ -13,6 +13,7 @@ import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -161,7 +162,20 @@ public enum Scenario implements PlanSource {
 
     @Override
     public Plan plan(long seed) {
-        Knobs knobs = knobs(seed);
+        return plan(seed, knobs(seed), seed);
+    }
+
+    @Override
+    public Plan plan(Branch branch) {
+        Plan given = branch.given();
+        return branch.isFresh()
+                ? plan(given.seed())
+                : branch.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), branch.faultSeed())
+                        .faults());
+    }
+
+    /** @param faultSeed determines the faults that do not belong to particular operations */
+    private Plan plan(long seed, Knobs knobs, long faultSeed) {
         long duration = knobs.nanos(Knob.DURATION_MILLIS);
         List<Integer> nodes = IntStream.rangeClosed(1, (int) (knobs.get(Knob.NODES) + knobs.get(Knob.SPARES)))
                 .boxed()
@@ -170,7 +184,7 @@ public enum Scenario implements PlanSource {
         if (!kinds.isEmpty()) {
             FaultLimits limits = limits(seed, knobs);
             faults.addAll(
-                    this == CATASTROPHE ? Catastrophe.draw(seed, nodes, limits) : FaultMix.draw(seed, nodes, limits));
+                    this == CATASTROPHE ? Catastrophe.draw(faultSeed, nodes, limits) : FaultMix.draw(faultSeed, nodes, limits));
         }
         if (this == LONG_PARTITION) {
             faults.addAll(LongPartition.draw(seed, nodes, duration));

@@ -56,7 +56,9 @@ final class GlobalView {
 
     /** Counts one occurrence of a situation. */
     void met(Situation situation) {
-        met.merge(situation, 1L, Long::sum);
+        if (met.merge(situation, 1L, Long::sum) == 1 && cluster != null) {
+            cluster.world().trace().signal(cluster.world().now(), situation.text());
+        }
     }
 
     /** Counts one occurrence of a situation if {@code holds} is true. */

@@ -24,6 +24,11 @@ public final class Reproduction {
         return line(String.join(" ", words) + " --seed " + plan.seed());
     }
 
+    /** Returns the command for a plan file. */
+    public static String line(Path plan) {
+        return line("--plan " + plan);
+    }
+
     private static String line(String what) {
         return Launcher.command() + " replay " + what + "    # "
                 + (Launcher.isInstalled() ? Launcher.VERSION : "on commit " + commit());
@@ -36,7 +41,7 @@ public final class Reproduction {
 
     /** Describes the failure of a plan file in two lines. */
     public static String of(RunReport report, Path plan) {
-        return of(report, line("--plan " + plan));
+        return of(report, line(plan));
     }
 
     private static String of(RunReport report, String line) {

@@ -11,11 +11,13 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,6 +42,9 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
 
     /** ZooKeeper does not sync its first snapshot, so faults wait until XFS, the slower file system, has made it durable. */
     private static final int CALM_MILLIS = 70_000;
+
+    private static final long PAUSE_NANOS = 50_000_000;
+    private static final int PAUSE_OCTAVES = 5;
 
     /** All kinds except corruption of durable data, which ZooKeeper is not designed to survive. */
     private static final List<FaultKind> KINDS =
@@ -109,9 +114,33 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         List<TimedFault> faults = FaultMix.draw(seed, servers, limits.focused(seed)).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();
+        return new Plan(NAME, seed, knobs(settings), faults, calls(seed, settings, PAUSE_NANOS, PAUSE_OCTAVES));
+    }
+
+    /** A guided search has {@linkplain ShortPlans short runs}. */
+    @Override
+    public Plan plan(Branch branch) {
+        long seed = branch.given().seed();
+        if (branch.isFresh()) {
+            EnsembleSettings settings = ShortPlans.settings(seed, version, CALM_MILLIS, known);
+            List<TimedOperation> calls = calls(seed, settings, ShortPlans.PAUSE_NANOS, ShortPlans.PAUSE_OCTAVES);
+            return new Plan(NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS, branch.aims()), calls);
+        }
+        // The plan may come from a corpus that was made with other options.
+        SortedMap<String, String> knobs = new TreeMap<>(branch.given().knobs());
+        knobs.remove("known");
+        SortedMap<String, String> own = settings(seed).toText();
+        own.keySet().retainAll(List.of("version", "known"));
+        knobs.putAll(own);
+        EnsembleSettings settings = EnsembleSettings.fromText(knobs);
+        return branch.completedWith(ShortPlans.faults(branch.faultSeed(), settings, KINDS, branch.aims()))
+                .withKnobs(knobs);
+    }
+
+    private static SortedMap<String, String> knobs(EnsembleSettings settings) {
         SortedMap<String, String> knobs = settings.toText();
         knobs.put(Scheduling.KNOB, Scheduling.RANDOM.label());
-        return new Plan(NAME, seed, knobs, faults, calls(seed, settings));
+        return knobs;
     }
 
     private EnsembleSettings settings(long seed) {
@@ -129,10 +158,11 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")));
     }
 
-    private static List<TimedOperation> calls(long seed, EnsembleSettings settings) {
+    /** The mean pause of each client is {@code pauseNanos} times 2^n, for a random n below {@code octaves}. */
+    private static List<TimedOperation> calls(long seed, EnsembleSettings settings, long pauseNanos, int octaves) {
         Draws shape = Draws.of(seed, "zookeeper.calls");
         int nodes = 1 + shape.nextInt(4);
-        long pause = 50_000_000L << shape.nextInt(5);
+        long pause = pauseNanos << shape.nextInt(octaves);
         List<TimedOperation> calls = new ArrayList<>();
         for (int client = 0; client < settings.clients(); client++) {
             Draws draws = Draws.of(seed, "zookeeper.calls", client);

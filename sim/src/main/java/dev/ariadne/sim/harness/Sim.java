@@ -30,6 +30,7 @@ import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.search.SiteSignals;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Signals;
 import dev.ariadne.sim.world.Trace;
@@ -115,10 +116,11 @@ public final class Sim {
         });
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);
         plan = new Plan("sim", given.seed(), new TreeMap<>(), List.of(), List.of(), given.reseeds());
-        diskModel = branch.picksDiskModel()
+        diskModel = branch.picksSettings()
                 ? DiskModel.defaultFor(world.draws("disk.model"))
                 : DiskModel.parse(given.knobs().getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
-        schedule = new Schedule(world, branch.picksDiskModel() ? Scheduling.RANDOM : Scheduling.of(given.knobs()));
+        schedule = new Schedule(world, branch.picksSettings() ? Scheduling.RANDOM : Scheduling.of(given.knobs()));
+        schedule.endPlanAt(branch.generatesFrom());
         nemesis.aimWith(schedule);
         schedule(Switches.of(branch.given()));
     }
@@ -155,6 +157,10 @@ public final class Sim {
         } catch (Throwable e) {
             String text = Innermost.behind(String.valueOf(e.getMessage()), e);
             sim.checks.violated(e.getClass().getSimpleName(), text, e);
+        }
+        Signals signals = sim.world.trace().signals();
+        if (signals != null) {
+            SiteSignals.add(sim.schedule.coverage(), signals);
         }
         while (!sim.atEnd.isEmpty()) {
             sim.atEnd.pop().run();
@@ -437,6 +443,8 @@ public final class Sim {
         if (!begun) {
             window.replay(given.faults());
         }
+        Draws aims = Draws.of(branch.faultSeed(), "faults.aims", world.now());
+        window.aimWith(fault -> branch.aims().aim(fault, aims));
         window.generateFrom(branch.generatesFrom(), clientsAreActive);
         return window;
     }

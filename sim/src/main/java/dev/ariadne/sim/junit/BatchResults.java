@@ -71,7 +71,7 @@ final class BatchResults implements Batch.Listener {
         this.keepsGoing = keepsGoing;
     }
 
-    /** Announces that the next runs are a generation of a strategy, which then receives those that pass. */
+    /** Announces that the next runs are a generation of a strategy, which then receives them. */
     void expect(Strategy source, List<Branch> generation) {
         strategy = source;
         pending.addAll(generation);
@@ -94,14 +94,14 @@ final class BatchResults implements Batch.Listener {
     @Override
     public boolean ended(Sim sim) {
         Branch branch = pending.poll();
-        RunResult run = RunResult.of(sim, branch == null || branch.isFresh() ? null : sim.plan());
+        RunResult run = RunResult.of(sim, branch == null || branch.isOrdinary() ? null : sim.plan());
         endedInAll++;
         repeated = repeated == null && run.seed() == repeatedSeed ? run : repeated;
         if (run.given() == null) {
             ordinary.add(run.seed());
         }
-        if (strategy != null && branch != null && sim.violation() == null) {
-            strategy.passed(branch, sim);
+        if (strategy != null && branch != null) {
+            strategy.ended(branch, sim);
         }
         TestAbortedException assumption = run.assumption();
         if (assumption != null) {
@@ -122,7 +122,7 @@ final class BatchResults implements Batch.Listener {
     /** Adds the run that hung, which is the last one of the batch. */
     void hung(SeedFailure hang) {
         Branch branch = pending.poll();
-        Plan given = branch == null || branch.isFresh() ? null : branch.asPlan();
+        Plan given = branch == null || branch.isOrdinary() ? null : branch.asPlan();
         if (given == null) {
             ordinary.add(hang.seed());
         }

@@ -40,8 +40,8 @@ final class EveryDiskCall implements Strategy {
     }
 
     @Override
-    public void passed(Branch branch, Sim sim) {
-        if (!branch.given().faults().isEmpty()) {
+    public void ended(Branch branch, Sim sim) {
+        if (!branch.given().faults().isEmpty() || sim.violation() != null) {
             return;
         }
         List<DiskCallLog.Call> all = sim.nemesis().diskCalls().calls();

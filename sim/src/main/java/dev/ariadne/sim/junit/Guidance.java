@@ -1,12 +1,10 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Corpus;
 import dev.ariadne.sim.search.GuidedSearch;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class Guidance implements Strategy {
     private final GuidedSearch search;
     private final @Nullable Corpus corpus;
-    private final List<Plan> replayed = new ArrayList<>();
 
     Guidance(List<Long> seeds, int regressions, @Nullable Corpus corpus) {
         this.corpus = corpus;
@@ -32,18 +29,15 @@ final class Guidance implements Strategy {
     }
 
     @Override
-    public void passed(Branch branch, Sim sim) {
-        search.learn(branch, sim.plan(), Objects.requireNonNull(sim.world().trace().signals()));
-        if (branch.isReplay()) {
-            replayed.add(branch.given());
-        }
+    public void ended(Branch branch, Sim sim) {
+        search.learn(branch, sim.plan(), Objects.requireNonNull(sim.world().trace().signals()), sim.violation() == null);
     }
 
     @Override
     public String finish() {
         if (corpus != null) {
             try {
-                corpus.update(search.corpus(), replayed);
+                search.saveTo(corpus);
             } catch (IOException e) {
                 throw new BadSettingException("-Dsim.corpus: cannot write to " + corpus.folder() + ": " + e);
             }

@@ -9,8 +9,8 @@ interface Strategy {
     /** Returns the next runs, or none if the batch is complete. */
     List<Branch> nextGeneration();
 
-    /** Receives each run that has passed, in order. */
-    void passed(Branch branch, Sim sim);
+    /** Receives each run, in order. */
+    void ended(Branch branch, Sim sim);
 
     /** Ends the batch, and returns a line for its summary. */
     String finish();

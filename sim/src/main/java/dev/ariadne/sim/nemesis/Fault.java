@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.network.LinkQuality;
 import java.util.List;
@@ -316,6 +317,13 @@ public sealed interface Fault {
         public AtSite {
             checkSite(node, site, nth);
             checkArgument(!(fault instanceof ThreadSwitch), "a hold or wake-up names its own site");
+        }
+
+        /** Returns the signal that a run reaches when this kind of fault begins at this site, on any machine. */
+        @Internal
+        public String signal() {
+            String kind = fault instanceof Crash crash ? crash.kind().name() : FaultText.kind(fault);
+            return kind + " at " + site;
         }
     }
 

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,9 @@ public final class FaultWindow {
     /** A fault follows its request by up to 10 µs times 2^n, for a random n below this number. */
     private static final int DELAY_OCTAVES = 11;
 
+    /** The name under which faults at code sites are counted. */
+    private static final String AT_SITES = "at code sites";
+
     private final World world;
     private final Nemesis nemesis;
     private final Faults faults;
@@ -49,6 +54,7 @@ public final class FaultWindow {
     private final List<String> rotation = new ArrayList<>();
 
     private BooleanSupplier isActive = () -> false;
+    private Function<Fault, Optional<Fault>> aim = fault -> Optional.empty();
     private boolean isOpen = true;
     private int generated;
     private long requestInterval;
@@ -112,6 +118,11 @@ public final class FaultWindow {
         return endNanos;
     }
 
+    /** Adds to each generated fault the one that the function returns, which waits for a code site until the window closes. */
+    public void aimWith(Function<Fault, Optional<Fault>> atSite) {
+        aim = atSite;
+    }
+
     /** Begins to {@linkplain #generateWhile generate} faults at the given time, or now if that time has passed. */
     public void generateFrom(long time, BooleanSupplier clientsAreActive) {
         if (time <= world.now()) {
@@ -171,6 +182,7 @@ public final class FaultWindow {
             List<TimedFault> lines = generator.generate(kind, at, draws);
             TimedFault counted = FaultCounts.principal(kind, lines);
             lines.forEach(timed -> inject(timed.equals(counted) ? kind : null, timed));
+            aim.apply(counted.fault()).ifPresent(aimed -> inject(AT_SITES, new TimedFault(at, aimed)));
         }
     }
 

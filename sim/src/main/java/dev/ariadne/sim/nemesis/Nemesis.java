@@ -155,6 +155,7 @@ public final class Nemesis {
         if (schedule != null) {
             schedule.trigger(aimed.node(), aimed.site(), aimed.nth(), agenda.cancellable(() -> {
                 it.feel(true);
+                world.trace().signal(world.now(), aimed.signal());
                 schedule(null, new TimedFault(world.now(), aimed.fault()));
             }));
         }

@@ -26,6 +26,7 @@ public final class Schedule {
     private final List<Switch> recorded = new ArrayList<>();
     private Scheduling scheduling;
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
+    private long planEnd = Long.MAX_VALUE;
     private boolean isCalm;
     private @Nullable HoldGenerator generator;
 
@@ -35,7 +36,16 @@ public final class Schedule {
     }
 
     public Scheduling scheduling() {
-        return scheduling;
+        return isPlanOver() ? Scheduling.RANDOM : scheduling;
+    }
+
+    /** Makes a planned schedule random from the given time on, for a run that continues its plan with other choices. */
+    public void endPlanAt(long time) {
+        planEnd = scheduling == Scheduling.PLANNED ? time : Long.MAX_VALUE;
+    }
+
+    private boolean isPlanOver() {
+        return world.now() >= planEnd;
     }
 
     /** Must be called before the first thread starts. */
@@ -66,7 +76,7 @@ public final class Schedule {
 
     /** Returns null if nothing is generated now. Every third seed, starting with 1, is a baseline with preemptions only. */
     private @Nullable HoldGenerator generator() {
-        if (scheduling != Scheduling.RANDOM || isCalm || longestHoldNanos == 0 || isBaseline()) {
+        if (scheduling() != Scheduling.RANDOM || isCalm || longestHoldNanos == 0 || isBaseline()) {
             return null;
         }
         if (generator == null) {
@@ -155,7 +165,7 @@ public final class Schedule {
 
     /** Returns the duration of the planned hold for the pass that has just been counted, or {@link #NO_HOLD}. */
     public long plannedHold(Site site) {
-        return site.pending == null ? NO_HOLD : site.pending.holds.getOrDefault(site.passes, NO_HOLD);
+        return site.pending == null || isPlanOver() ? NO_HOLD : site.pending.holds.getOrDefault(site.passes, NO_HOLD);
     }
 
     /**
@@ -178,7 +188,7 @@ public final class Schedule {
     public boolean wakesUpAt(Site site) {
         site.waits++;
         HoldGenerator holds = generator();
-        boolean wakesUp = (site.pending != null && site.pending.wakeUps.contains(site.waits))
+        boolean wakesUp = (site.pending != null && !isPlanOver() && site.pending.wakeUps.contains(site.waits))
                 || (holds != null && holds.wakesUpAt(site));
         if (wakesUp) {
             record(site, site.waits, Switch.WAKE_UP);

@@ -18,12 +18,22 @@ import java.util.TreeMap;
  *
  * @param given the part of the run that is already decided
  * @param generatesFrom nanoseconds of simulated time; {@link Long#MAX_VALUE} if the run only replays the plan
+ * @param aims adds faults at code sites to the generated ones
  */
-public record Branch(Plan given, long generatesFrom) {
+public record Branch(Plan given, long generatesFrom, SiteAims aims) {
     private static final String KNOB = "generate-faults-from";
 
     /** Later than any fault, but not a replay. */
     private static final long NO_FAULTS = Long.MAX_VALUE - 1;
+
+    /** Creates a run without faults at code sites. */
+    public Branch(Plan given, long generatesFrom) {
+        this(given, generatesFrom, SiteAims.NONE);
+    }
+
+    Branch aimedWith(SiteAims other) {
+        return new Branch(given, generatesFrom, other);
+    }
 
     /** Returns the ordinary run of a seed. */
     public static Branch ofSeed(long seed) {
@@ -63,13 +73,18 @@ public record Branch(Plan given, long generatesFrom) {
         return new Branch(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
     }
 
-    /** Returns whether the run generates everything from its seed. */
+    /** Returns whether the run generates its faults from the start. */
     public boolean isFresh() {
         return generatesFrom == 0;
     }
 
-    /** Returns whether the seed chooses the file system. A saved plan that names none has the strict model. */
-    public boolean picksDiskModel() {
+    /** Returns whether the seed alone replays the run. */
+    public boolean isOrdinary() {
+        return isFresh() && aims.isEmpty();
+    }
+
+    /** Returns whether the run has today's default settings. A saved plan that lacks a setting has the one from before it was introduced. */
+    public boolean picksSettings() {
         return isFresh() || generatesFrom == NO_FAULTS;
     }
 

@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,15 +47,16 @@ public record Corpus(Path folder) {
      *
      * @param replaced the plans that have run again and passed; those that are not kept reach nothing that the others do not
      */
-    public void update(Collection<Plan> kept, Collection<Plan> replaced) throws IOException {
+    void update(Collection<Plan> kept, Collection<Plan> replaced) throws IOException {
         Files.createDirectories(folder);
-        Set<Path> files = kept.stream().map(this::fileOf).collect(Collectors.toSet());
+        List<Path> files = kept.stream().map(this::fileOf).toList();
         for (Plan plan : kept) {
-            if (Files.notExists(fileOf(plan))) {
+            Path file = fileOf(plan);
+            if (Files.notExists(file)) {
                 // Shards can share the folder, so no reader may see half a file.
-                Path unfinished = folder.resolve(fileOf(plan).getFileName() + "." + ProcessHandle.current().pid());
+                Path unfinished = folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid());
                 Files.writeString(unfinished, PlanText.write(plan));
-                Files.move(unfinished, fileOf(plan), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
             }
         }
         for (Plan plan : replaced) {

@@ -1,16 +1,18 @@
 package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Signals;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +33,16 @@ public final class GuidedSearch {
     /** Several plans are kept for a signal, because the settings or the earlier faults of one may rule the bug out. */
     private static final int STARTS_MAX = 4;
 
-    /** A plan, and the time at which its run reached a signal. */
-    private record Start(Plan plan, long time) {}
+    /** Signals that a run reaches within one such interval probably lie on one path, and share their visits. */
+    private static final long PATH_NANOS = 10_000_000;
+
+    /**
+     * A plan, and the time at which its run reached a signal.
+     *
+     * @param run numbers the runs
+     * @param path the targets that the run reached at about that time, including that of the signal
+     */
+    private record Start(int run, Plan plan, long time, List<Target> path) {}
 
     private static final class Target {
         /** The latest starts. */
@@ -52,10 +62,13 @@ public final class GuidedSearch {
     private final List<Long> seeds;
     private final int required;
     private final ArrayDeque<Plan> saved;
+    private final List<Plan> passedAgain = new ArrayList<>();
+    private final SiteAims aims = new SiteAims();
     private final Draws draws;
-    private final SortedMap<String, Target> targets = new TreeMap<>();
+    private final Map<String, Target> targets = new LinkedHashMap<>();
 
     private int planned;
+    private int learned;
     private int fresh;
     private int replayed;
 
@@ -78,9 +91,12 @@ public final class GuidedSearch {
     /** Returns the next runs, or none if the batch is complete. */
     public List<Branch> nextGeneration() {
         int size = Math.min(GENERATION_MAX, Math.max(GENERATION_MIN, planned / GROWTH));
+        SiteAims known = aims.copy();
         List<Branch> generation = new ArrayList<>();
         while (generation.size() < size && planned < seeds.size()) {
-            generation.add(next());
+            boolean isRequired = fresh < required;
+            Branch branch = next();
+            generation.add(isRequired ? branch : branch.aimedWith(known));
             planned++;
         }
         return generation;
@@ -91,17 +107,17 @@ public final class GuidedSearch {
             replayed++;
             return Branch.replaying(saved.remove());
         }
-        // At least half of the other runs are ordinary seeds, which limits the loss if the signals are unrelated to the bug.
+        // At least half of the other runs are new seeds, which limits the loss if the signals are unrelated to the bug.
         Target target = fresh < required || continuations() >= fresh ? null : leastVisited();
         if (target == null) {
             return Branch.ofSeed(seeds.get(fresh++));
         }
-        target.visits++;
         Start start = target.starts.get(draws.nextInt(target.starts.size()));
+        start.path().forEach(onPath -> onPath.visits++);
         return Branch.of(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000)));
     }
 
-    /** Returns null if every signal is so common that an ordinary seed is about as likely to reach it. */
+    /** Returns null if every signal is so common that a new seed is about as likely to reach it. */
     private @Nullable Target leastVisited() {
         long least = targets.values().stream()
                 .mapToLong(target -> target.visits)
@@ -117,15 +133,26 @@ public final class GuidedSearch {
     }
 
     /**
-     * Receives a run that has passed.
+     * Receives a finished run. A run that has failed is not continued, since its continuations would mostly repeat the failure.
      *
      * @param played the plan that replays the run
      */
-    public void learn(Branch branch, Plan played, Signals signals) {
+    public void learn(Branch branch, Plan played, Signals signals, boolean hasPassed) {
+        aims.learn(played, branch.generatesFrom(), signals);
+        // A continuation of a planned schedule would be partly planned and partly random, which no plan can replay.
+        if (!hasPassed || Scheduling.of(played.knobs()) == Scheduling.PLANNED) {
+            return;
+        }
+        if (branch.isReplay()) {
+            passedAgain.add(branch.given());
+        }
+        int run = learned++;
+        Map<Long, List<Target>> paths = new TreeMap<>();
         signals.firstTimes().forEach((name, time) -> {
             if (branch.isReplay() || time >= branch.generatesFrom()) {
-                Start start = new Start(played, time);
+                Start start = new Start(run, played, time, paths.computeIfAbsent(time / PATH_NANOS, any -> new ArrayList<>()));
                 Target target = targets.computeIfAbsent(name, any -> new Target(start));
+                start.path().add(target);
                 target.visits++;
                 target.starts.add(start);
                 if (target.starts.size() > STARTS_MAX) {
@@ -138,13 +165,11 @@ public final class GuidedSearch {
         });
     }
 
-    /** Returns plans that together reach every signal, for later batches. */
-    public List<Plan> corpus() {
-        return targets.values().stream()
-                .sorted(Comparator.comparingLong(target -> target.visits))
-                .map(target -> target.earliest.plan())
-                .distinct()
-                .toList();
+    /** Saves plans that together reach every signal, in place of the saved plans that have passed again. */
+    public void saveTo(Corpus corpus) throws IOException {
+        Map<Integer, Plan> kept = new TreeMap<>();
+        targets.values().forEach(target -> kept.put(target.earliest.run(), target.earliest.plan()));
+        corpus.update(kept.values(), passedAgain);
     }
 
     private int continuations() {
@@ -154,6 +179,6 @@ public final class GuidedSearch {
     /** Describes the runs that have been planned, and what they reached. */
     public String summary() {
         return fresh + " seeds, " + continuations() + " continuations" + (replayed == 0 ? "" : ", " + replayed + " saved plans")
-                + "; " + targets.size() + " signals reached";
+                + "; " + targets.size() + " signals reached" + (aims.isEmpty() ? "" : ", " + aims.count() + " I/O sites");
     }
 }

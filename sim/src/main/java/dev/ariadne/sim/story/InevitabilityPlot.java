@@ -65,6 +65,9 @@ public record InevitabilityPlot(Inevitability result, List<TimedFault> faults, F
     private String note(int index) {
         long from = index == 0 ? 0 : result.moments().get(index - 1).at();
         long until = result.moments().get(index).at();
+        if (faults.stream().anyMatch(fault -> fault.at() == until)) {
+            return "just before the next fault";
+        }
         return faults.stream()
                 .filter(fault -> fault.at() >= from && fault.at() < until)
                 .reduce((earlier, later) -> later)

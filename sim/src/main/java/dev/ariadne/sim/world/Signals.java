@@ -1,10 +1,11 @@
 package dev.ariadne.sim.world;
 
 import dev.ariadne.sim.Internal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Records when a run first reached each situation, code site and log statement, so that a search can continue from there. Recording does
@@ -13,24 +14,43 @@ import java.util.TreeMap;
 @Internal
 public final class Signals {
     /** Bounds the memory of a run whose log lines all differ. */
-    private static final int NAMES_MAX = 2_000;
+    private static final int STATEMENTS_MAX = 2_000;
 
     private static final int WORDS_MAX = 12;
 
     private final Map<String, Long> first = new LinkedHashMap<>();
+    private final List<IoSite> ioSites = new ArrayList<>();
+    private int statements;
     private long horizon = Long.MAX_VALUE;
+
+    /**
+     * A code site at which a machine has used its disk or a socket.
+     *
+     * @param called the name of the JDK method that the site calls
+     */
+    public record IoSite(int machine, String name, boolean isDisk, String called) {}
 
     /** Records that the run has reached something. */
     public void reach(long time, String name) {
-        if (first.size() < NAMES_MAX) {
-            first.putIfAbsent(name, time);
-        }
+        first.putIfAbsent(name, time);
+    }
+
+    public boolean hasReached(String name) {
+        return first.containsKey(name);
+    }
+
+    public void add(IoSite site) {
+        ioSites.add(site);
+    }
+
+    public List<IoSite> ioSites() {
+        return Collections.unmodifiableList(ioSites);
     }
 
     /** Records the log statement that printed a line. Indented lines, such as stack frames, are ignored. */
     public void logged(long time, String line) {
-        if (!line.isEmpty() && !Character.isWhitespace(line.charAt(0))) {
-            reach(time, statement(line));
+        if (statements < STATEMENTS_MAX && !line.isEmpty() && !Character.isWhitespace(line.charAt(0))) {
+            statements += first.putIfAbsent(statement(line), time) == null ? 1 : 0;
         }
     }
 
@@ -61,8 +81,8 @@ public final class Signals {
     }
 
     /** Returns the time at which each signal was first reached. */
-    public SortedMap<String, Long> firstTimes() {
-        TreeMap<String, Long> times = new TreeMap<>(first);
+    public Map<String, Long> firstTimes() {
+        Map<String, Long> times = new LinkedHashMap<>(first);
         times.values().removeIf(time -> time >= horizon);
         return times;
     }

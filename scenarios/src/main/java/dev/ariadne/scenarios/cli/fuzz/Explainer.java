@@ -20,10 +20,12 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shrinks failing plans, and explains on one screen how each failure came about. */
 final class Explainer {
@@ -117,7 +120,7 @@ final class Explainer {
     void explainKinds(PlanSource scenario, FailureKinds kinds) throws IOException {
         List<FailureKinds.Kind> first = kinds.kinds();
         for (FailureKinds.Kind kind : first.subList(0, Math.min(KINDS_MAX, first.size()))) {
-            explain(scenario.plan(kind.seed()), kind.violation());
+            explain(kind.plan(scenario), kind.violation());
         }
         if (first.size() > KINDS_MAX) {
             out.println();
@@ -136,7 +139,7 @@ final class Explainer {
             Plan shrunk = shrink(whole, violation);
             smallest = withNeededFaults(shrunk, violation, otherwise, new TimeLimit(AFTERWARDS)::isOver);
         }
-        Path file = save(smallest);
+        Path file = save(smallest, folder(), whole.reseeds().isEmpty() ? "" : suffix(smallest));
         Chronicle chronicle = new Chronicle();
         RunReport report = Run.of(smallest, new Trace(chronicle));
         Violation again = report.violation();
@@ -185,10 +188,23 @@ final class Explainer {
         return plan;
     }
 
-    private static Path save(Plan plan) throws IOException {
-        Path folder = folder();
+    /** Saves the plan of a guided run in the given folder, or else with the other failures. */
+    static Path saveWhole(Plan plan, @Nullable Path folder) {
+        try {
+            return save(plan, folder == null ? folder() : folder, suffix(plan));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Tells apart the plans that a guided search has derived from one seed. */
+    private static String suffix(Plan plan) {
+        return "-" + HexFormat.of().toHexDigits(PlanText.write(plan).hashCode());
+    }
+
+    private static Path save(Plan plan, Path folder, String suffix) throws IOException {
         Files.createDirectories(folder);
-        Path file = folder.resolve(plan.scenario() + "-" + plan.seed() + ".plan");
+        Path file = folder.resolve(plan.scenario() + "-" + plan.seed() + suffix + ".plan");
         Files.writeString(file, PlanText.write(plan));
         Path here = Path.of("").toAbsolutePath();
         return file.startsWith(here) ? here.relativize(file) : file;

@@ -1,9 +1,12 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.FailureRate;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -35,17 +38,24 @@ final class FailureKinds {
     /** The failures of one kind, represented by the one with the smallest seed. */
     static final class Kind {
         private final TreeSet<Long> seeds = new TreeSet<>();
+
+        /** The file of the first plan, if the failures are those of a guided search, which seeds do not identify. */
+        private final @Nullable Path file;
+
         private Plan plan;
         private Violation violation;
+        private int count;
 
-        private Kind(Plan plan, Violation violation) {
+        private Kind(Plan plan, Violation violation, @Nullable Path file) {
+            this.file = file;
             this.plan = plan;
             this.violation = violation;
         }
 
         private void add(Plan another, Violation found) {
             seeds.add(another.seed());
-            if (another.seed() == seeds.first()) {
+            count = file == null ? seeds.size() : count + 1;
+            if (file == null && another.seed() == seeds.first()) {
                 plan = another;
                 violation = found;
             }
@@ -53,6 +63,10 @@ final class FailureKinds {
 
         long seed() {
             return seeds.first();
+        }
+
+        Plan plan(PlanSource scenario) {
+            return file == null ? scenario.plan(seed()) : plan;
         }
 
         Violation violation() {
@@ -86,41 +100,45 @@ final class FailureKinds {
 
     /** Adds a failure, and returns how many of its kind there are now. */
     int add(Plan plan, Violation violation) {
+        return add(plan, violation, null);
+    }
+
+    /** @param file has the plan of a guided run, or is null for an ordinary seed */
+    int add(Plan plan, Violation violation, @Nullable Path file) {
         Kind kind = kinds.stream()
                 .filter(one -> areAlike(one.violation, violation))
                 .findFirst()
                 .orElseGet(() -> {
-                    Kind fresh = new Kind(plan, violation);
+                    Kind fresh = new Kind(plan, violation, file);
                     kinds.add(fresh);
                     return fresh;
                 });
         kind.add(plan, violation);
-        return kind.seeds.size();
+        return kind.count;
     }
 
     /** Returns the kinds, the most frequent first. */
     List<Kind> kinds() {
         return kinds.stream()
-                .sorted(Comparator.comparingInt((Kind kind) -> -kind.seeds.size())
+                .sorted(Comparator.comparingInt((Kind kind) -> -kind.count)
                         .thenComparing(Kind::seed))
                 .toList();
     }
 
     /** Prints the kinds, the most frequent first, each with the smallest seed that shows it. */
-    void print(PrintWriter out) {
+    void print(PrintWriter out, long runs) {
         if (kinds.isEmpty()) {
             return;
         }
-        out.printf(Locale.ROOT, "%n  %-6s %s%n", "seeds", "what failed");
+        out.printf(Locale.ROOT, "%n  %-6s %s%n", kinds.get(0).file == null ? "seeds" : "runs", "what failed");
         kinds().forEach(kind -> {
             String what = kind.violation.oracle() + "  " + kind.violation.what();
-            out.printf(
-                    Locale.ROOT,
-                    "  %,6d %s%n         seeds %s%n         again: %s%n",
-                    kind.seeds.size(),
-                    what.length() > TEXT_SHOWN ? what.substring(0, TEXT_SHOWN) + "…" : what,
-                    kind.seedsText(),
-                    Reproduction.line(kind.plan));
+            String shown = what.length() > TEXT_SHOWN ? what.substring(0, TEXT_SHOWN) + "…" : what;
+            out.printf(Locale.ROOT, "  %,6d %s%n", kind.count, shown);
+            if (kind.file == null) {
+                out.println("         seeds " + kind.seedsText() + "; " + new FailureRate(kind.count, runs).advice());
+            }
+            out.println("         again: " + (kind.file == null ? Reproduction.line(kind.plan) : Reproduction.line(kind.file)));
         });
     }
 }

@@ -6,9 +6,12 @@ import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.run.Fleet;
+import dev.ariadne.scenarios.run.GuidedFleet;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.GuidedSearch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +54,9 @@ public final class FuzzCommand implements Callable<Integer> {
 
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
+
+    @Mixin
+    private GuidanceOptions guidance = new GuidanceOptions();
 
     @Parameters(
             index = "0",
@@ -124,24 +131,30 @@ public final class FuzzCommand implements Callable<Integer> {
         }
 
         ProgressLine progress = new ProgressLine(share, spec.commandLine().getErr());
-        List<RunReport> failures = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         FailureKinds kinds = new FailureKinds();
         BooleanSupplier goOn =
                 () -> System.nanoTime() < deadline && (failuresMax == null || failures.size() < failuresMax);
-        List<RunReport> reports = Fleet.run(chosen, first, share, threads, goOn, report -> {
+        GuidedSearch search = guidance.search(chosen, first, share);
+        BiConsumer<Plan, RunReport> onReport = (plan, report) -> {
             Violation violation = report.violation();
             if (violation != null) {
                 progress.clear();
-                failures.add(report);
-                int ofThisKind = kinds.add(report.plan(), violation);
-                if (ofThisKind <= SHOWN_OF_A_KIND || failuresMax != null) {
-                    out.println(Reproduction.of(report));
-                    out.println(Reproduction.draw(chosen.plan(report.plan().seed()), report.effects()));
+                // No seed reproduces a run of a guided search.
+                Path file = search == null ? null : Explainer.saveWhole(plan, results);
+                String text = file == null ? Reproduction.of(report) : Reproduction.of(report, file);
+                failures.add(text);
+                if (kinds.add(plan, violation, file) <= SHOWN_OF_A_KIND || failuresMax != null) {
+                    out.println(text);
+                    out.println(Reproduction.draw(file == null ? chosen.plan(plan.seed()) : plan, report.effects()));
                     out.flush();
                 }
             }
             progress.done(failures.size());
-        });
+        };
+        List<RunReport> reports = search == null
+                ? Fleet.run(chosen, first, share, threads, goOn, report -> onReport.accept(report.plan(), report))
+                : GuidedFleet.run(chosen, search, threads, goOn, onReport);
         progress.clear();
         if (hashes != null) {
             Files.write(
@@ -155,10 +168,14 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         double seconds = progress.seconds();
         batch.print(out, seconds);
-        kinds.print(out);
+        if (search != null) {
+            out.println("guided search: " + search.summary());
+            guidance.save(chosen, search);
+        }
+        kinds.print(out, reports.size());
         if (results != null) {
             List<String> whole = ShardResult.batchOf(String.join(" ", choice.words(scenario)), from, seeds, shard);
-            ShardResult.of(whole, shard, seconds, reports, batch).write(results);
+            ShardResult.of(whole, shard, seconds, reports, batch).withFailures(failures).write(results);
         }
         out.flush();
         new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(chosen, kinds);

@@ -1,18 +1,24 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.checker.history.JepsenWriter;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.run.Fleet;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
@@ -74,6 +80,15 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Time limit for --shrink (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
+    @Option(
+            names = "--inevitable",
+            arity = "0..1",
+            fallbackValue = "160",
+            paramLabel = "RUNS",
+            description = "Find out when the failure became inevitable, by continuing the run from several moments with other "
+                    + "random choices and faults. This takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
+    private @Nullable Integer inevitableRuns;
+
     @Option(names = "--save-plan", description = "Write the plan to this file. You can edit it and run it with --plan.")
     private @Nullable Path savePlan;
 
@@ -123,6 +138,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
+        Arguments.require(
+                inevitableRuns == null || inevitableRuns >= Inevitability.RUNS_MIN,
+                "--inevitable needs at least " + Inevitability.RUNS_MIN + " runs, not " + inevitableRuns);
         if (stopAt != null && !DebuggedJvm.isThisOne()) {
             return DebuggedJvm.run(spec.commandLine().getParseResult().originalArgs(), debugPort);
         }
@@ -138,12 +156,33 @@ public final class ReplayCommand implements Callable<Integer> {
         if (history != null) {
             Files.writeString(history, JepsenWriter.print(report.history()));
         }
+        InevitabilityPlot plot = inevitableRuns == null ? null : inevitability(report, inevitableRuns);
         if (html != null) {
-            Files.writeString(html, page(report).html());
+            Files.writeString(html, page(report).html(plot));
+        }
+        if (plot != null) {
+            out.println();
+            plot.lines().forEach(out::println);
         }
         printEnd(out, report);
         out.flush();
         return report.violation() == null ? 0 : 1;
+    }
+
+    private InevitabilityPlot inevitability(RunReport report, int runs) {
+        Violation violation = report.violation();
+        if (violation == null) {
+            throw new UsageException("--inevitable needs a run that fails, but this run passes");
+        }
+        Plan failing = report.plan();
+        PlanSource source = ScenarioChoice.of(failing);
+        int threads = Runtime.getRuntime().availableProcessors();
+        Inevitability result = Inevitability.of(failing, violation.at(), runs, branches -> (int)
+                ParallelRuns.all(branches.size(), index -> Fleet.runOne(source.plan(branches.get(index)), new Trace()), threads)
+                        .stream()
+                        .filter(other -> FailureKinds.areAlike(other.violation(), violation))
+                        .count());
+        return new InevitabilityPlot(result, failing.faults(), fault -> FaultDescription.of(fault, chronicle));
     }
 
     private void announce(PrintWriter out, Event event) {

@@ -14,12 +14,14 @@ import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The HTML page for a run of one of our scenarios. It includes the clients' history if that is not linearizable. */
 final class RunPage {
@@ -75,7 +77,10 @@ final class RunPage {
         page.beside("The run", title + ": " + end, chronicle);
     }
 
-    String html() {
+    String html(@Nullable InevitabilityPlot plot) {
+        if (plot != null) {
+            page.withInevitability(plot);
+        }
         return page.html();
     }
 }

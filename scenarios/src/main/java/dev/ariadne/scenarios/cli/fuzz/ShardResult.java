@@ -58,6 +58,10 @@ record ShardResult(
                 totals.toLines());
     }
 
+    ShardResult withFailures(List<String> printed) {
+        return new ShardResult(batch, shard, runs, hash, seconds, printed, totals);
+    }
+
     long from() {
         return Long.parseLong(batch.get(2));
     }

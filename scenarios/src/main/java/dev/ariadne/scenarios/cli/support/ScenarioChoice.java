@@ -51,6 +51,11 @@ public final class ScenarioChoice {
         return scenario(words.split(" ", 2)[0], null, List.of());
     }
 
+    /** Returns the scenario that generates plans like the given one. */
+    public static PlanSource of(Plan plan) {
+        return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
+    }
+
     private static PlanSource scenario(String name, @Nullable String version, List<String> known) {
         try {
             return TestedSystem.of(name).scenario(name, version, known);

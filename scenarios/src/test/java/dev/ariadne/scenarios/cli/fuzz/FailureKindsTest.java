@@ -32,16 +32,19 @@ class FailureKindsTest {
         assertThat(add(7, "Answers", "clients have none after 300 s: zk1 DOWN, zk2 LEADING, zk3 FOLLOWING"))
                 .isEqualTo(2);
         StringWriter text = new StringWriter();
-        kinds.print(new PrintWriter(text, true));
+        kinds.print(new PrintWriter(text, true), 10);
         assertThat(text.toString().lines().filter(line -> line.startsWith("         seeds")))
-                .containsExactly("         seeds 4, 9", "         seeds 6, 7", "         seeds 5");
+                .containsExactly(
+                        "         seeds 4, 9; 37 passing seeds would confirm a fix (99%)",
+                        "         seeds 6, 7; 37 passing seeds would confirm a fix (99%)",
+                        "         seeds 5; 95 passing seeds would confirm a fix (99%)");
         assertThat(text.toString()).contains("Starts  zk1" + start + "the epoch, 12", "replay some --seed 4 ");
     }
 
     @Test
     void nothing_is_printed_without_failures() {
         StringWriter text = new StringWriter();
-        kinds.print(new PrintWriter(text, true));
+        kinds.print(new PrintWriter(text, true), 10);
         assertThat(text.toString()).isEmpty();
     }
 }

@@ -1,0 +1,84 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GuidedFuzzTest {
+    private static final long MIDDLE = 3_000_000_000L;
+
+    @TempDir
+    private Path folder;
+
+    private final StringWriter out = new StringWriter();
+
+    @Test
+    void continuation_of_a_scenario_keeps_the_earlier_trace_and_has_other_faults() {
+        Plan parent = Scenario.CRASHES.plan(1);
+        Plan child = Scenario.CRASHES.plan(Branch.of(parent, new Reseed(MIDDLE, 1)));
+        assertThat(child.faults()).isNotEqualTo(parent.faults()).anyMatch(fault -> fault.at() > MIDDLE);
+        List<String> before = trace(parent);
+        List<String> after = trace(child);
+        int common = 0;
+        while (before.get(common).equals(after.get(common))) {
+            common++;
+        }
+        // The lines of a job that began before the reseed appear when the job ends.
+        assertThat(Double.parseDouble(after.get(common).split(" ", 2)[0])).isBetween(2_990.0, 3_100.0);
+    }
+
+    private static List<String> trace(Plan plan) {
+        List<String> lines = new ArrayList<>();
+        assertThat(Run.of(plan, new Trace(lines::add)).violation()).isNull();
+        return lines;
+    }
+
+    @Test
+    void guided_batch_is_the_same_on_any_number_of_threads_and_reuses_its_corpus() throws IOException {
+        String one = hashes("one", "1");
+        assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
+        assertThat(hashes("other", "3")).isEqualTo(one);
+        ariadne("fuzz", "crashes", "--seeds", "4", "--corpus", folder.resolve("one").toString());
+        assertThat(out.toString()).contains("2 saved plans");
+    }
+
+    private String hashes(String corpus, String jobs) throws IOException {
+        Path file = folder.resolve("hashes");
+        String in = folder.resolve(corpus).toString();
+        assertThat(ariadne("fuzz", "crashes", "--seeds", "10", "--jobs", jobs, "--corpus", in, "--hashes", file.toString()))
+                .isZero();
+        return Files.readString(file);
+    }
+
+    @Test
+    void bad_input_is_a_usage_error() throws IOException {
+        Files.createDirectory(folder.resolve("calm"));
+        Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));
+        assertThat(ariadne("fuzz", "calm", "--corpus", folder.toString())).isEqualTo(2);
+        assertThat(out.toString()).contains("the folder of calm has a plan of crashes");
+        assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3")).isEqualTo(2);
+        assertThat(out.toString()).contains("--inevitable needs at least 12 runs");
+    }
+
+    private int ariadne(String... args) {
+        out.getBuffer().setLength(0);
+        PrintWriter writer = new PrintWriter(out);
+        return Main.commandLine().setOut(writer).setErr(writer).execute(args);
+    }
+}
