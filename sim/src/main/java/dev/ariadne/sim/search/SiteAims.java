@@ -34,9 +34,6 @@ public final class SiteAims {
     /** A fault that waited in vain counts as this fraction of a try, so that sites which are no longer reached do not get all faults. */
     private static final double MISS = 0.25;
 
-    /** Sites whose tries differ by less than this share the faults of a generation. */
-    private static final double JITTER = 3;
-
     /** A fault waits for one of the next 2^n passes, for a random n below this number.  */
     private static final int PASS_OCTAVES = 2;
 
@@ -106,7 +103,8 @@ public final class SiteAims {
         for (IoSite site : sites) {
             if (suits.test(site)) {
                 Fault.AtSite aimed = new Fault.AtSite(site.machine(), site.name(), nth, fault);
-                double score = tries.getOrDefault(aimed.signal(), 0.0) + JITTER * draws.nextDouble();
+                // Sites whose tries differ by less than a factor of two share the faults of a generation.
+                double score = (1 + tries.getOrDefault(aimed.signal(), 0.0)) * (1 + draws.nextDouble());
                 if (score < least) {
                     least = score;
                     best = Optional.of(aimed);
