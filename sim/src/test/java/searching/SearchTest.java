@@ -115,17 +115,21 @@ class SearchTest {
 
     @Test
     void crash_at_every_disk_call_does_not_pass_without_a_crash() {
-        assertThat(only(machines.failures("allows_no_faults"))).contains("no server used its disk while faults were allowed");
+        assertThat(only(machines.failures("allows_no_faults")))
+                .contains("no server used its disk while faults were allowed");
     }
 
     @Test
     void analysis_finds_the_random_choice_that_decided_a_failure() throws IOException {
         String report = only(hosts.failures("decided_at_three_seconds", "inevitable=320"));
-        assertThat(Double.parseDouble(find("inevitable between (\\S+) s", report))).isBetween(2.99, 3.0);
+        assertThat(Double.parseDouble(find("inevitable between (\\S+) s", report)))
+                .isBetween(2.99, 3.0);
         assertThat(Double.parseDouble(find("inevitable between .* and (\\S+) s", report)))
                 .isBetween(3.0, 3.01);
         Path top = Path.of(System.getProperty("ariadne.top"));
-        assertThat(top.resolve(find("Page: +(\\S+)", report))).content().contains("The failure became inevitable between");
+        assertThat(top.resolve(find("Page: +(\\S+)", report)))
+                .content()
+                .contains("The failure became inevitable between");
     }
 
     @Test
@@ -162,7 +166,9 @@ class SearchTest {
 
     @Test
     void single_seed_on_machines_runs_twice() {
-        assertThat(runs()).as("the warm-up may differ from later runs in a new JVM").isBetween(2, 3);
+        assertThat(runs())
+                .as("the warm-up may differ from later runs in a new JVM")
+                .isBetween(2, 3);
         assertThat(runs()).isEqualTo(2);
         assertThat(runs("seed=1")).isEqualTo(2);
     }

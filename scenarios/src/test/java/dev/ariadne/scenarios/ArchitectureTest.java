@@ -343,10 +343,12 @@ class ArchitectureTest {
         return resideInAPackage("dev.ariadne..")
                 .and(not(resideInAnyPackage(REAL_WORLD)))
                 .and(not(resideInAPackage("dev.ariadne.checker..")))
-                .and(describe(
-                        "does not run seeds in parallel",
-                        (JavaClass c) -> !c.getName()
-                                .matches("dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|PlanShrinker|TimeLimit|FairClock|ParallelTrials)")))
+                .and(
+                        describe(
+                                "does not run seeds in parallel",
+                                (JavaClass c) -> !c.getName()
+                                        .matches(
+                                                "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|PlanShrinker|TimeLimit|FairClock|ParallelTrials)")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

@@ -184,7 +184,9 @@ public enum Scenario implements PlanSource {
         if (!kinds.isEmpty()) {
             FaultLimits limits = limits(seed, knobs);
             faults.addAll(
-                    this == CATASTROPHE ? Catastrophe.draw(faultSeed, nodes, limits) : FaultMix.draw(faultSeed, nodes, limits));
+                    this == CATASTROPHE
+                            ? Catastrophe.draw(faultSeed, nodes, limits)
+                            : FaultMix.draw(faultSeed, nodes, limits));
         }
         if (this == LONG_PARTITION) {
             faults.addAll(LongPartition.draw(seed, nodes, duration));

@@ -27,19 +27,28 @@ public final class GuidedFleet {
      * @return the reports in that order
      */
     public static List<RunReport> run(
-            PlanSource scenario, GuidedSearch search, int jobs, BooleanSupplier goOn, BiConsumer<Plan, RunReport> onReport) {
+            PlanSource scenario,
+            GuidedSearch search,
+            int jobs,
+            BooleanSupplier goOn,
+            BiConsumer<Plan, RunReport> onReport) {
         List<RunReport> reports = new ArrayList<>();
         while (goOn.getAsBoolean()) {
             List<Branch> generation = search.nextGeneration();
             if (generation.isEmpty()) {
                 break;
             }
-            ParallelRuns.run(generation.size(), index -> run(scenario.plan(generation.get((int) index))), jobs, (index, run) -> {
-                search.learn(generation.get((int) index), run.plan(), run.signals(), run.report().violation() == null);
-                reports.add(run.report());
-                onReport.accept(run.plan(), run.report());
-                return goOn.getAsBoolean();
-            });
+            ParallelRuns.run(
+                    generation.size(), index -> run(scenario.plan(generation.get((int) index))), jobs, (index, run) -> {
+                        search.learn(
+                                generation.get((int) index),
+                                run.plan(),
+                                run.signals(),
+                                run.report().violation() == null);
+                        reports.add(run.report());
+                        onReport.accept(run.plan(), run.report());
+                        return goOn.getAsBoolean();
+                    });
         }
         return reports;
     }
@@ -49,7 +58,8 @@ public final class GuidedFleet {
         RunReport report = Fleet.runOne(plan, trace);
         Signals signals = Objects.requireNonNull(trace.signals());
         if (!plan.operations().isEmpty()) {
-            signals.faultsEnd(plan.operations().get(plan.operations().size() - 1).at());
+            signals.faultsEnd(
+                    plan.operations().get(plan.operations().size() - 1).at());
         }
         return new Finished(plan, report, signals);
     }

@@ -25,7 +25,8 @@ final class ShortPlans {
     private static final long OUTAGE_NANOS = 8 * SECOND;
 
     /** The kinds other than crashes that can wait for a site. Each occurs in a third of the runs, because its bugs hide others. */
-    private static final List<FaultKind> AIMED = List.of(FaultKind.SYNC_FAILURE, FaultKind.WRITE_FAILURE, FaultKind.RESET);
+    private static final List<FaultKind> AIMED =
+            List.of(FaultKind.SYNC_FAILURE, FaultKind.WRITE_FAILURE, FaultKind.RESET);
 
     private ShortPlans() {}
 
@@ -64,7 +65,8 @@ final class ShortPlans {
     }
 
     /** @param intervalNanos each kind recurs at a mean interval between this and twice this */
-    private static List<TimedFault> draw(long seed, EnsembleSettings settings, List<FaultKind> kinds, long intervalNanos) {
+    private static List<TimedFault> draw(
+            long seed, EnsembleSettings settings, List<FaultKind> kinds, long intervalNanos) {
         FaultLimits limits = new FaultLimits(
                 kinds.stream().distinct().toList(),
                 false,
@@ -74,7 +76,8 @@ final class ShortPlans {
                 OUTAGE_NANOS,
                 10_000,
                 List.of(ZooKeeper.LEADER));
-        List<Integer> servers = IntStream.rangeClosed(1, settings.servers()).boxed().toList();
+        List<Integer> servers =
+                IntStream.rangeClosed(1, settings.servers()).boxed().toList();
         return FaultMix.draw(seed, servers, limits).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();

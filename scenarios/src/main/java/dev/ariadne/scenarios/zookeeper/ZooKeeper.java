@@ -124,7 +124,8 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         if (branch.isFresh()) {
             EnsembleSettings settings = ShortPlans.settings(seed, version, CALM_MILLIS, known);
             List<TimedOperation> calls = calls(seed, settings, ShortPlans.PAUSE_NANOS, ShortPlans.PAUSE_OCTAVES);
-            return new Plan(NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS, branch.aims()), calls);
+            return new Plan(
+                    NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS, branch.aims()), calls);
         }
         // The plan may come from a corpus that was made with other options.
         SortedMap<String, String> knobs = new TreeMap<>(branch.given().knobs());

@@ -176,7 +176,9 @@ class DocumentedBlocksTest {
             if (runner.verifier().startsWith(".ci/")) {
                 assertThat(TOP.resolve(runner.verifier())).isExecutable();
             } else if (runner.verifier().equals(NOT_RUN)) {
-                assertThat(section(runner)).as("the section of %s must say that it is not run", runner).contains(NOT_RUN);
+                assertThat(section(runner))
+                        .as("the section of %s must say that it is not run", runner)
+                        .contains(NOT_RUN);
             } else if (!BY_HAND.contains(runner.verifier())) {
                 assertThat(SOURCES).containsKey(runner.verifier());
             }

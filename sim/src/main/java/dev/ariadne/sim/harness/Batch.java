@@ -80,7 +80,8 @@ public final class Batch {
     /** Like {@link #run(Simulation, long[], Budget, int, Duration)}, with a listener. */
     public static BatchReport run(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        Batch batch = new Batch(index -> Sim.play(simulation, seeds[index], budget, new Trace()), seeds, hang, listener);
+        Batch batch =
+                new Batch(index -> Sim.play(simulation, seeds[index], budget, new Trace()), seeds, hang, listener);
         batch.run(threads);
         batch.repeatFirst();
         return batch.report();
@@ -89,17 +90,27 @@ public final class Batch {
     /** Runs each seed at most once, with a trace from which a {@link Fingerprint} can be taken. The caller checks determinism. */
     public static BatchReport runEach(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        IntFunction<Sim> play = index -> Sim.play(simulation, seeds[index], budget, Trace.withCheckpoints(Fingerprint.EVERY));
+        IntFunction<Sim> play =
+                index -> Sim.play(simulation, seeds[index], budget, Trace.withCheckpoints(Fingerprint.EVERY));
         return new Batch(play, seeds, hang, listener).run(threads);
     }
 
     /** Runs each branch at most once, with a trace that has checkpoints and signals. */
     @Internal
     public static BatchReport runBranches(
-            Simulation simulation, List<Branch> branches, Budget budget, int threads, Duration hang, Listener listener) {
-        long[] seeds = branches.stream().mapToLong(branch -> branch.given().seed()).toArray();
+            Simulation simulation,
+            List<Branch> branches,
+            Budget budget,
+            int threads,
+            Duration hang,
+            Listener listener) {
+        long[] seeds =
+                branches.stream().mapToLong(branch -> branch.given().seed()).toArray();
         IntFunction<Sim> play = index -> Sim.play(
-                simulation, branches.get(index), budget, Trace.withCheckpoints(Fingerprint.EVERY).withSignals());
+                simulation,
+                branches.get(index),
+                budget,
+                Trace.withCheckpoints(Fingerprint.EVERY).withSignals());
         return new Batch(play, seeds, hang, listener).run(threads);
     }
 
@@ -182,7 +193,8 @@ public final class Batch {
         @Override
         public void hung(long index, Throwable stack, @Nullable Sim late) {
             counted++;
-            Throwable where = late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
+            Throwable where =
+                    late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
             String detail = "still running after " + hang.toSeconds() + " s of real time"
                     + (where instanceof SpinningError ? ": " + where.getMessage() : "");
             failures.put((int) index, new SeedFailure(seeds[(int) index], "", new Violation("Hang", 0, detail), where));

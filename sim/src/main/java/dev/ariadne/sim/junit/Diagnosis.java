@@ -52,7 +52,8 @@ final class Diagnosis {
 
     /** Diagnoses a run that a strategy has derived from another. No seed reproduces it, so the replay command names its plan file. */
     private SimFailure ofDerived(RunResult failed, Plan plan, List<String> fields) {
-        String stem = failed.seed() + "-" + HexFormat.of().toHexDigits((short) PlanText.write(plan).hashCode());
+        String stem = failed.seed() + "-"
+                + HexFormat.of().toHexDigits((short) PlanText.write(plan).hashCode());
         ReplayLine command = replay.with("sim.plan", runner.folder().pathOf(stem + ".plan"));
         if (failed.sim() == null) {
             runner.folder().write(stem + ".plan", PlanText.write(plan));
@@ -156,8 +157,11 @@ final class Diagnosis {
     private InevitabilityPlot inevitability(TracedRun traced, List<TimedFault> faults) {
         RunResult run = traced.result();
         long failedAt = Objects.requireNonNull(run.failure()).violation().at();
-        Inevitability result = Inevitability.of(plan(run), failedAt, inevitabilityRuns, branches -> (int)
-                runner.runBranches(branches, threads, (ended, failed) -> {}).failures().stream()
+        Inevitability result = Inevitability.of(
+                plan(run),
+                failedAt,
+                inevitabilityRuns,
+                branches -> (int) runner.runBranches(branches, threads, (ended, failed) -> {}).failures().stream()
                         .filter(failure -> FailureKind.of(failure).equals(run.kind()))
                         .count());
         return new InevitabilityPlot(result, faults, fault -> FaultDescription.of(fault, traced.chronicle()));

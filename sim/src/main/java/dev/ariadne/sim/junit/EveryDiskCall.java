@@ -46,8 +46,9 @@ final class EveryDiskCall implements Strategy {
         }
         List<DiskCallLog.Call> all = sim.nemesis().diskCalls().calls();
         if (all.isEmpty()) {
-            throw new BadSettingException("crashAtEveryDiskCall: no server used its disk while faults were allowed in seed "
-                    + sim.seed() + ". Let the clients work inside sim.run(Faults.of(CRASH)), or after sim.faults.");
+            throw new BadSettingException(
+                    "crashAtEveryDiskCall: no server used its disk while faults were allowed in seed " + sim.seed()
+                            + ". Let the clients work inside sim.run(Faults.of(CRASH)), or after sim.faults.");
         } else if (all.size() > CALLS_MAX) {
             throw new BadSettingException("crashAtEveryDiskCall: seed " + sim.seed() + " makes " + all.size()
                     + " disk calls, but the limit is " + CALLS_MAX + ". Shorten the workload, or use guided = true.");
@@ -61,7 +62,8 @@ final class EveryDiskCall implements Strategy {
             // Only writes and syncs can take effect in part.
             if (position != POSITIONS[1] || call.kind() != DiskCall.META) {
                 for (Crash kind : Crash.values()) {
-                    Fault crash = new Fault.CrashInCall(call.node(), call.kind(), call.count(), position, kind, DOWN_NANOS);
+                    Fault crash =
+                            new Fault.CrashInCall(call.node(), call.kind(), call.count(), position, kind, DOWN_NANOS);
                     crashes.add(Branch.replaying(base.withFaults(List.of(new TimedFault(call.from(), crash)))));
                 }
             }

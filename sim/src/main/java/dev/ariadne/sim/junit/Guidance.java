@@ -30,7 +30,8 @@ final class Guidance implements Strategy {
 
     @Override
     public void ended(Branch branch, Sim sim) {
-        search.learn(branch, sim.plan(), Objects.requireNonNull(sim.world().trace().signals()), sim.violation() == null);
+        search.learn(
+                branch, sim.plan(), Objects.requireNonNull(sim.world().trace().signals()), sim.violation() == null);
     }
 
     @Override

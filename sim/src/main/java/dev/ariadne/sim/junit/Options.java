@@ -53,7 +53,9 @@ record Options(ExtensionContext context) {
         if (folder != null && List.of("", "true", "false").contains(folder)) {
             throw new BadSettingException("-Dsim.corpus must name a folder, as in -Dsim.corpus=corpus");
         }
-        return folder == null ? null : new Corpus(ReplayLine.top().resolve(folder).resolve(test));
+        return folder == null
+                ? null
+                : new Corpus(ReplayLine.top().resolve(folder).resolve(test));
     }
 
     /** Returns the number of runs that may be spent on finding out when a failure became inevitable, which is zero by default. */

@@ -232,7 +232,8 @@ final class SeedBatch {
         }
         return failed == 0
                 ? Optional.empty()
-                : Optional.of(new FailureRate(failed, run.stream().filter(isRandom).count()));
+                : Optional.of(
+                        new FailureRate(failed, run.stream().filter(isRandom).count()));
     }
 
     private List<String> summary(Outcome done) {
@@ -240,7 +241,9 @@ final class SeedBatch {
         BatchResults results = done.results();
         List<Long> failed = done.strategy() == null
                 ? report.failures().stream().map(SeedFailure::seed).toList()
-                : results.groups().stream().flatMap(group -> group.seeds().stream()).toList();
+                : results.groups().stream()
+                        .flatMap(group -> group.seeds().stream())
+                        .toList();
         List<String> details = new ArrayList<>(results.coverage().lines());
         if (done.strategy() != null) {
             details.add(done.strategy());

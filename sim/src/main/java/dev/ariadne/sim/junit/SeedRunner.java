@@ -108,6 +108,11 @@ final class SeedRunner {
 
     BatchReport runEach(List<Long> seeds, int threads, Batch.Listener listener) {
         return Batch.runEach(
-                watched, seeds.stream().mapToLong(seed -> seed).toArray(), budget, threads, hang, longSeeds.sampling(listener));
+                watched,
+                seeds.stream().mapToLong(seed -> seed).toArray(),
+                budget,
+                threads,
+                hang,
+                longSeeds.sampling(listener));
     }
 }

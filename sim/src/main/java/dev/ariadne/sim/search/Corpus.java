@@ -29,7 +29,9 @@ public record Corpus(Path folder) {
         }
         List<Plan> plans = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".plan")).sorted().toList()) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".plan"))
+                    .sorted()
+                    .toList()) {
                 try {
                     plans.add(PlanText.read(file));
                 } catch (NoSuchFileException e) {
@@ -54,7 +56,8 @@ public record Corpus(Path folder) {
             Path file = fileOf(plan);
             if (Files.notExists(file)) {
                 // Shards can share the folder, so no reader may see half a file.
-                Path unfinished = folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid());
+                Path unfinished = folder.resolve(
+                        file.getFileName() + "." + ProcessHandle.current().pid());
                 Files.writeString(unfinished, PlanText.write(plan));
                 Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
             }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.TreeMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +150,8 @@ public final class GuidedSearch {
         Map<Long, List<Target>> paths = new TreeMap<>();
         signals.firstTimes().forEach((name, time) -> {
             if (branch.isReplay() || time >= branch.generatesFrom()) {
-                Start start = new Start(run, played, time, paths.computeIfAbsent(time / PATH_NANOS, any -> new ArrayList<>()));
+                Start start = new Start(
+                        run, played, time, paths.computeIfAbsent(time / PATH_NANOS, any -> new ArrayList<>()));
                 Target target = targets.computeIfAbsent(name, any -> new Target(start));
                 start.path().add(target);
                 target.visits++;
@@ -178,7 +179,8 @@ public final class GuidedSearch {
 
     /** Describes the runs that have been planned, and what they reached. */
     public String summary() {
-        return fresh + " seeds, " + continuations() + " continuations" + (replayed == 0 ? "" : ", " + replayed + " saved plans")
-                + "; " + targets.size() + " signals reached" + (aims.isEmpty() ? "" : ", " + aims.count() + " I/O sites");
+        return fresh + " seeds, " + continuations() + " continuations"
+                + (replayed == 0 ? "" : ", " + replayed + " saved plans") + "; " + targets.size() + " signals reached"
+                + (aims.isEmpty() ? "" : ", " + aims.count() + " I/O sites");
     }
 }

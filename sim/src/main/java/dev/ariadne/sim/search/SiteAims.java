@@ -25,7 +25,8 @@ public final class SiteAims {
     static final SiteAims NONE = new SiteAims();
 
     private static final Pattern SYNCS = Pattern.compile("force|sync");
-    private static final Pattern WRITES = Pattern.compile("(write|flush|close|transfer|truncate|setLength|copy|print|append|put).*");
+    private static final Pattern WRITES =
+            Pattern.compile("(write|flush|close|transfer|truncate|setLength|copy|print|append|put).*");
 
     /** Methods that change no file. A crash at one of them is much like a crash at the next change. */
     private static final Pattern QUERIES = Pattern.compile(
@@ -57,7 +58,8 @@ public final class SiteAims {
     /** Receives a finished run, whose faults from the given time on were new. */
     void learn(Plan played, long from, Signals signals) {
         signals.ioSites().stream()
-                .filter(site -> !site.isDisk() || !QUERIES.matcher(site.called()).matches())
+                .filter(site ->
+                        !site.isDisk() || !QUERIES.matcher(site.called()).matches())
                 .forEach(sites::add);
         for (TimedFault timed : played.faults()) {
             if (timed.at() >= from && timed.fault() instanceof Fault.AtSite aimed) {
@@ -89,9 +91,15 @@ public final class SiteAims {
         } else if (fault instanceof Fault.FailDisk f && f.call() != DiskCall.READ) {
             Pattern calls = f.call() == DiskCall.SYNC ? SYNCS : WRITES;
             Fault once = new Fault.FailDisk(f.node(), f.call(), 1, DISK_FAULT_NANOS);
-            return leastTried(once, site -> site.machine() == f.node() && site.isDisk() && calls.matcher(site.called()).matches(), draws);
+            return leastTried(
+                    once,
+                    site -> site.machine() == f.node()
+                            && site.isDisk()
+                            && calls.matcher(site.called()).matches(),
+                    draws);
         } else if (fault instanceof Fault.Reset f) {
-            return leastTried(f, site -> !site.isDisk() && (site.machine() == f.one() || site.machine() == f.other()), draws);
+            return leastTried(
+                    f, site -> !site.isDisk() && (site.machine() == f.one() || site.machine() == f.other()), draws);
         }
         return Optional.empty();
     }

@@ -19,8 +19,9 @@ public final class SiteSignals {
                 .sorted(Comparator.comparingLong(SiteCoverage::firstNanos))
                 .forEach(site -> {
                     signals.reach(site.firstNanos(), "site " + site.site());
-                    boolean isCoveredByVariants =
-                            site.use() == Use.DISK && !site.site().contains("~") && site.passes() <= PASSES_WITH_CALLERS;
+                    boolean isCoveredByVariants = site.use() == Use.DISK
+                            && !site.site().contains("~")
+                            && site.passes() <= PASSES_WITH_CALLERS;
                     if (site.use() != Use.MEMORY && !isCoveredByVariants) {
                         signals.add(new IoSite(site.machine(), site.site(), site.use() == Use.DISK, site.called()));
                     }

@@ -32,7 +32,8 @@ public record InevitabilityPlot(Inevitability result, List<TimedFault> faults, F
     }
 
     String html() {
-        StringBuilder out = new StringBuilder("<section id=\"inevitable\"><h2>" + Page.escape(conclusion()) + "</h2>\n");
+        StringBuilder out =
+                new StringBuilder("<section id=\"inevitable\"><h2>" + Page.escape(conclusion()) + "</h2>\n");
         out.append("<p class=\"soft\">").append(legend()).append("</p>\n<div class=\"plot\">\n");
         for (int i = 0; i < result.moments().size(); i++) {
             Moment moment = result.moments().get(i);
@@ -53,8 +54,10 @@ public record InevitabilityPlot(Inevitability result, List<TimedFault> faults, F
             return "The failure was inevitable from the start: it does not depend on a particular schedule or fault.";
         }
         String from = time(moments.get(first - 1).at());
-        String until = time(first == moments.size() ? result.failedAt() : moments.get(first).at());
-        return "The failure became inevitable " + (from.equals(until) ? "at " + until : "between " + from + " and " + until) + ".";
+        String until = time(
+                first == moments.size() ? result.failedAt() : moments.get(first).at());
+        return "The failure became inevitable "
+                + (from.equals(until) ? "at " + until : "between " + from + " and " + until) + ".";
     }
 
     private String legend() {

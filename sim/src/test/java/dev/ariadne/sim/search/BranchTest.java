@@ -46,7 +46,9 @@ class BranchTest {
     private static Run run(boolean hasWindow, Branch branch) {
         List<Long> prefix = new ArrayList<>();
         Simulation chatter = sim -> {
-            sim.after(Duration.ofNanos(MIDDLE - 1), () -> prefix.add(sim.world().trace().hash()));
+            sim.after(
+                    Duration.ofNanos(MIDDLE - 1),
+                    () -> prefix.add(sim.world().trace().hash()));
             for (int node = 1; node <= 3; node++) {
                 sim.start(node, host -> {
                     chat(host, host.draws("chat"));

@@ -120,8 +120,7 @@ final class FailureKinds {
     /** Returns the kinds, the most frequent first. */
     List<Kind> kinds() {
         return kinds.stream()
-                .sorted(Comparator.comparingInt((Kind kind) -> -kind.count)
-                        .thenComparing(Kind::seed))
+                .sorted(Comparator.comparingInt((Kind kind) -> -kind.count).thenComparing(Kind::seed))
                 .toList();
     }
 
@@ -138,7 +137,8 @@ final class FailureKinds {
             if (kind.file == null) {
                 out.println("         seeds " + kind.seedsText() + "; " + new FailureRate(kind.count, runs).advice());
             }
-            out.println("         again: " + (kind.file == null ? Reproduction.line(kind.plan) : Reproduction.line(kind.file)));
+            out.println("         again: "
+                    + (kind.file == null ? Reproduction.line(kind.plan) : Reproduction.line(kind.file)));
         });
     }
 }

@@ -175,7 +175,9 @@ public final class FuzzCommand implements Callable<Integer> {
         kinds.print(out, reports.size());
         if (results != null) {
             List<String> whole = ShardResult.batchOf(String.join(" ", choice.words(scenario)), from, seeds, shard);
-            ShardResult.of(whole, shard, seconds, reports, batch).withFailures(failures).write(results);
+            ShardResult.of(whole, shard, seconds, reports, batch)
+                    .withFailures(failures)
+                    .write(results);
         }
         out.flush();
         new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(chosen, kinds);
@@ -184,7 +186,8 @@ public final class FuzzCommand implements Callable<Integer> {
 
     private static long nanos(String duration) {
         Matcher matcher = DURATION.matcher(duration);
-        Arguments.require(matcher.matches(), "--time must be a duration such as 90s, 10m or 2h, not '" + duration + "'");
+        Arguments.require(
+                matcher.matches(), "--time must be a duration such as 90s, 10m or 2h, not '" + duration + "'");
         long seconds = switch (matcher.group(2)) {
             case "s" -> 1;
             case "m" -> 60;

@@ -26,7 +26,8 @@ final class GuidanceOptions {
     @Option(
             names = "--corpus",
             paramLabel = "DIR",
-            description = "Implies --guided. Start from the plans that earlier batches have kept in DIR, and update them.")
+            description =
+                    "Implies --guided. Start from the plans that earlier batches have kept in DIR, and update them.")
     private @Nullable Path folder;
 
     /** Returns the search over the given seeds, or null if the batch is not guided. */

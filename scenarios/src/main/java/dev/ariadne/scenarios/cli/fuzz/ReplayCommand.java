@@ -85,8 +85,9 @@ public final class ReplayCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "160",
             paramLabel = "RUNS",
-            description = "Find out when the failure became inevitable, by continuing the run from several moments with other "
-                    + "random choices and faults. This takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
+            description =
+                    "Find out when the failure became inevitable, by continuing the run from several moments with other "
+                            + "random choices and faults. This takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
     private @Nullable Integer inevitableRuns;
 
     @Option(names = "--save-plan", description = "Write the plan to this file. You can edit it and run it with --plan.")
@@ -177,8 +178,11 @@ public final class ReplayCommand implements Callable<Integer> {
         Plan failing = report.plan();
         PlanSource source = ScenarioChoice.of(failing);
         int threads = Runtime.getRuntime().availableProcessors();
-        Inevitability result = Inevitability.of(failing, violation.at(), runs, branches -> (int)
-                ParallelRuns.all(branches.size(), index -> Fleet.runOne(source.plan(branches.get(index)), new Trace()), threads)
+        Inevitability result =
+                Inevitability.of(failing, violation.at(), runs, branches -> (int) ParallelRuns.all(
+                                branches.size(),
+                                index -> Fleet.runOne(source.plan(branches.get(index)), new Trace()),
+                                threads)
                         .stream()
                         .filter(other -> FailureKinds.areAlike(other.violation(), violation))
                         .count());

@@ -54,14 +54,30 @@ class GuidedFuzzTest {
         String one = hashes("one", "1");
         assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
         assertThat(hashes("other", "3")).isEqualTo(one);
-        ariadne("fuzz", "crashes", "--seeds", "4", "--corpus", folder.resolve("one").toString());
+        ariadne(
+                "fuzz",
+                "crashes",
+                "--seeds",
+                "4",
+                "--corpus",
+                folder.resolve("one").toString());
         assertThat(out.toString()).contains("2 saved plans");
     }
 
     private String hashes(String corpus, String jobs) throws IOException {
         Path file = folder.resolve("hashes");
         String in = folder.resolve(corpus).toString();
-        assertThat(ariadne("fuzz", "crashes", "--seeds", "10", "--jobs", jobs, "--corpus", in, "--hashes", file.toString()))
+        assertThat(ariadne(
+                        "fuzz",
+                        "crashes",
+                        "--seeds",
+                        "10",
+                        "--jobs",
+                        jobs,
+                        "--corpus",
+                        in,
+                        "--hashes",
+                        file.toString()))
                 .isZero();
         return Files.readString(file);
     }
@@ -72,7 +88,8 @@ class GuidedFuzzTest {
         Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));
         assertThat(ariadne("fuzz", "calm", "--corpus", folder.toString())).isEqualTo(2);
         assertThat(out.toString()).contains("the folder of calm has a plan of crashes");
-        assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3")).isEqualTo(2);
+        assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3"))
+                .isEqualTo(2);
         assertThat(out.toString()).contains("--inevitable needs at least 12 runs");
     }
 
