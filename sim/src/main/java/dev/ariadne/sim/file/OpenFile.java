@@ -120,7 +120,7 @@ public final class OpenFile {
         return file instanceof DiskContent content ? content.file.id() : -1;
     }
 
-    /** Returns the name that activities use for the file. Only meaningful while activities are recorded. */
+    /** Returns the file's name as a traced run records it. It is meaningful only in a traced run. */
     public String currentName() {
         return file instanceof DiskContent content ? files.activities.name(content.file) : path;
     }

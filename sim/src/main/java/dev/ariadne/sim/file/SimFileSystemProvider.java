@@ -90,7 +90,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         return real.getPath(uri);
     }
 
-    // Files. By default, a stream would use the provider of its path, which depends on the calling thread.
+    // File operations. The inherited stream methods would use the provider of their path, which depends on the calling
+    // thread.
 
     @Override
     public InputStream newInputStream(Path path, OpenOption... options) throws IOException {

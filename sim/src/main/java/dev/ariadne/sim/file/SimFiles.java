@@ -470,12 +470,12 @@ public final class SimFiles {
         }
     }
 
-    /** Collects the stores to a buffer that the program no longer uses. */
+    /** Passes the writes to a mapped buffer on to the disk, because the program has unmapped it. */
     public void unmapped(MappedByteBuffer buffer) throws IOException {
         mappings.collectAll();
     }
 
-    /** Turns all stores to mappings into unsynced writes. */
+    /** Turns all of the program's writes to mappings into unsynced file writes. */
     public void writeBackMappings() throws IOException {
         mappings.collectAll();
     }
@@ -489,7 +489,7 @@ public final class SimFiles {
         throw new UnsupportedOperationException();
     }
 
-    /** Releases the mappings of a process that has ended. Their stores remain in the page cache. */
+    /** Releases the mappings of a process that has ended. Data written to them remains in the page cache. */
     public void close() throws IOException {
         mappings.close();
     }

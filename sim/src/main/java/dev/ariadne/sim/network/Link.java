@@ -22,10 +22,13 @@ final class Link {
     /** The effective quality. */
     LinkQuality quality;
 
-    /** The number of active cuts. The link drops all messages while it is positive. */
+    /** The number of active faults that cut this link. The link drops all messages while this number is positive. */
     int cuts;
 
-    /** The number of active clogs. The link holds arriving messages while it is positive. */
+    /**
+     * The number of active faults that clog this link. The link holds arriving messages back while this number is
+     * positive.
+     */
     int clogs;
 
     /** The messages that a clog has held and that are not delivered yet, in order of arrival. */
@@ -117,7 +120,7 @@ final class Link {
         final byte[] bytes;
         final String label;
 
-        /** The trace event of the message's arrival, if the trace keeps a chronicle. */
+        /** The trace event of the message's arrival, if the run is traced. */
         final int cause;
 
         Message(byte[] bytes, String label, int cause) {

@@ -8,9 +8,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A worker that processes jobs in batches. A short hand-off delay, as between two threads, separates its wake-up from its work. The batch is
- * fixed at the wake-up, and its timestamps start at the end of the hand-off. Its code may actually run at any point of the hand-off ({@link
- * Supervisor#runJobsAt}), which is observable only if the actor shares state with the event loop.
+ * A worker that processes jobs in batches. After it wakes up, a short hand-off delay passes before it works, as it
+ * would between two threads. The batch consists of the jobs that were queued at the wake-up, and its simulated time
+ * starts after the delay. Its code may actually run at any point of the hand-off ({@link Supervisor#runJobsAt}), which
+ * is observable only if the actor shares state with the event loop.
  */
 final class Actor<J, A> {
     private final Incarnation incarnation;

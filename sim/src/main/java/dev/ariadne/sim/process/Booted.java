@@ -17,10 +17,11 @@ public interface Booted {
     }
 
     /**
-     * Called before {@link #ended} if the process ends but its machine stays up. The program can still send the packets that an operating
-     * system sends for a terminated process.
+     * Called before {@link #ended} if the process ends but its machine stays up. The program can still send the packets
+     * that an operating system sends for a terminated process.
      *
-     * @return the deputy that responds to messages until the process restarts, or null to drop them
+     * @return the stand-in for the operating system, which responds to messages until the process restarts, or null to
+     *     drop them
      */
     default @Nullable Deputy leaves() {
         return null;

@@ -22,7 +22,10 @@ final class Packet {
     /** The response to a UDP packet for an unbound port. It carries that packet's ports, swapped. */
     static final int UNREACHABLE = 64;
 
-    /** On the wire, announces a second byte of flags. Packets without the flags below do not have that byte. */
+    /**
+     * A flag that announces a second byte of flags in the encoding. Only packets with one of the flags below have that
+     * byte.
+     */
     private static final int EXTENDED = 128;
 
     /** The packet's only byte is urgent data. */

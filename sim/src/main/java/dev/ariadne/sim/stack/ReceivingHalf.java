@@ -52,7 +52,10 @@ final class ReceivingHalf {
         applyBufferSize();
     }
 
-    /** Moves the queue's limit to the requested size without taking back a window that the peer may already be using. */
+    /**
+     * Moves the queue's limit towards the requested size. It never shrinks a window that has already been advertised to
+     * the peer.
+     */
     private void applyBufferSize() {
         if (bytes.limit() != bufferBytes) {
             bytes.limit((int) Math.max(bufferBytes, bytes.size() + Math.max(0, permitted - next)));

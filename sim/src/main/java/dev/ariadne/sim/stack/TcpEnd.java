@@ -42,7 +42,7 @@ final class TcpEnd {
     /** The listener that accepts this connection; null for an outgoing connection. */
     private final @Nullable TcpListener listener;
 
-    /** Freed when the connection ends. */
+    /** The connection's claim on its local port, which is released when the connection ends. */
     private final Binding binding;
 
     /** Expires when a delayed acknowledgement must be sent. */

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request and its fate. On a TCP connection, a request is the data that the client sends before it next receives data. A datagram is a
- * request unless it responds to one. A connection attempt counts as a request until the client sends data.
+ * A request, together with its delivery and its response if those happened. On a TCP connection, a request is the data
+ * that the client sends before it next receives data. A datagram is a request unless it responds to one. A connection
+ * attempt counts as a request until the client sends data.
  */
 final class Exchange {
     private static final int TEXT_MAX = 1_000;
@@ -148,7 +149,10 @@ final class Exchange {
             return latestFirst;
         }
 
-        /** The future probably stood for the machine's latest outstanding request. */
+        /**
+         * Attributes the timeout of a future to the machine's latest outstanding request, for which the future was
+         * probably waiting.
+         */
         void futureTimedOut(Activity timeout) {
             recent().stream()
                     .filter(exchange ->

@@ -15,7 +15,7 @@ final class UnansweredRequests {
     /** Bounds the work for a long run. The latest unanswered requests are examined. */
     private static final int EXAMINED_MAX = 2_000;
 
-    /** A retry is one of this many next requests of the run. */
+    /** The number of later requests that are searched for a retry. */
     private static final int RETRY_DISTANCE_MAX = 2_000;
 
     /** A file write that follows a request this closely is attributed to it. */
@@ -167,8 +167,8 @@ final class UnansweredRequests {
                 && secondWrite.target().equals(firstWrite.target())
                 && secondWrite.position() > firstWrite.position();
         finding.score(true, isSame ? 20 : 5);
-        // A server that recognizes a retry repeats its response and writes nothing. Peers exchange changing state
-        // anyway.
+        // A server that recognizes a retry repeats its response and writes nothing. Requests between servers are not
+        // scored, because peers resend changing state anyway.
         finding.score(isSame && !servers.contains(first.client()) && (responsesDiffer || hasWrittenTwice), 20);
         finding.detail(
                 "at " + Sentences.seconds(retry.request.time()) + ", " + run.name(first.client())
