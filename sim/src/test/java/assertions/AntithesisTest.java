@@ -124,6 +124,8 @@ class AntithesisTest {
     /** Details that take longer to format than the run lasts. */
     @SuppressWarnings("unchecked") // ObjectNode overrides deepCopy with an unchecked return type
     static final class SlowDetails extends ObjectNode {
+        private static final long serialVersionUID = 1;
+
         SlowDetails() {
             super(JsonNodeFactory.instance);
         }
