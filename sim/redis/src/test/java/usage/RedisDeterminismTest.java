@@ -90,7 +90,8 @@ class RedisDeterminismTest {
                     }
                     String[] words = command.split(" ", -1);
                     try {
-                        jedis.sendCommand(Protocol.Command.valueOf(words[0]), Arrays.copyOfRange(words, 1, words.length));
+                        jedis.sendCommand(
+                                Protocol.Command.valueOf(words[0]), Arrays.copyOfRange(words, 1, words.length));
                     } catch (JedisDataException e) {
                         throw new AssertionError(command, e);
                     }
@@ -119,7 +120,9 @@ class RedisDeterminismTest {
             assertThat(run.failure()).isEmpty();
             assertThat(run.sim().faultCounts().values()).anyMatch(count -> count > 0);
             assertThat(run.linesWith(" -> ")).hasSizeGreaterThan(288);
-            assertThat(TracedRun.untracedHash(Mix.class, seed)).as("seed %d", seed).isEqualTo(run.hash());
+            assertThat(TracedRun.untracedHash(Mix.class, seed))
+                    .as("seed %d", seed)
+                    .isEqualTo(run.hash());
         }
     }
 
@@ -128,13 +131,15 @@ class RedisDeterminismTest {
         Set<Object> orders = new HashSet<>();
         Set<Object> samples = new HashSet<>();
         for (int seed : new int[] {1, 2, 3, 1}) {
-            TracedRun.of(sim -> {
-                Redis redis = Redis.on(sim, "redis");
-                IntStream.range(0, 30).forEach(i -> redis.command("SET", "k" + i, "1"));
-                IntStream.range(0, 30).forEach(i -> redis.command("SADD", "numbers", Integer.toString(i)));
-                orders.add(redis.command("KEYS", "*"));
-                samples.add(redis.command("SRANDMEMBER", "numbers", "-20"));
-            }, seed);
+            TracedRun.of(
+                    sim -> {
+                        Redis redis = Redis.on(sim, "redis");
+                        IntStream.range(0, 30).forEach(i -> redis.command("SET", "k" + i, "1"));
+                        IntStream.range(0, 30).forEach(i -> redis.command("SADD", "numbers", Integer.toString(i)));
+                        orders.add(redis.command("KEYS", "*"));
+                        samples.add(redis.command("SRANDMEMBER", "numbers", "-20"));
+                    },
+                    seed);
         }
 
         assertThat(orders).hasSize(3);
@@ -150,7 +155,10 @@ class RedisDeterminismTest {
         TracedRun second = TracedRun.of(leak, 1);
 
         assertThat(first.hash()).isNotEqualTo(second.hash());
-        assertThat(first.lines().stream().filter(line -> !second.lines().contains(line)).findFirst().orElseThrow())
+        assertThat(first.lines().stream()
+                        .filter(line -> !second.lines().contains(line))
+                        .findFirst()
+                        .orElseThrow())
                 .contains("EVAL", "config_file");
     }
 }

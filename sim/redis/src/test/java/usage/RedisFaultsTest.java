@@ -49,7 +49,6 @@ class RedisFaultsTest {
 
         redis.machine().kill();
         redis.machine().start();
-        sim.awaitReady();
 
         assertThat(redis.get("key")).isNull();
         assertThat(redis.command("SCRIPT", "EXISTS", digest)).isEqualTo(List.of(0L));
@@ -77,10 +76,7 @@ class RedisFaultsTest {
         set(sim, "key");
         redis.machine().kill();
         assertThat(redis.get("key")).isEqualTo("value");
-        redis.machine().start();
-        sim.awaitReady();
 
-        redis.machine().kill();
         sim.supervisor().process(redis.machine().id()).disk().wipe();
         redis.machine().start();
         sim.awaitReady();
@@ -141,6 +137,19 @@ class RedisFaultsTest {
         redis.command("RPUSH", "jobs", "a");
 
         assertThat(redis.command("LLEN", "jobs")).isEqualTo(1L);
+    }
+
+    @SimTest(seeds = 1)
+    void keepalive_removes_a_blocked_client_that_has_lost_power(Sim sim) {
+        Redis redis = Redis.on(sim, "redis").setting("tcp-keepalive", 6);
+        var worker = sim.client("worker", () -> new Jedis("redis", 6379).blpop(0, "jobs"));
+        sim.after(ofSeconds(1), worker::powerOff);
+        sim.run();
+
+        sim.runFor(ofSeconds(4));
+        assertThat((String) redis.command("INFO", "clients")).contains("blocked_clients:1");
+        sim.runFor(ofSeconds(10));
+        assertThat((String) redis.command("INFO", "clients")).contains("blocked_clients:0");
     }
 
     private static void set(Sim sim, String key) {

@@ -39,33 +39,40 @@ class RedisGuardsTest {
     void watchdog_names_an_endless_script_and_the_server_is_removed() {
         List<ProcessHandle> servers = new ArrayList<>();
         List<Path> files = new ArrayList<>();
-        TracedRun run = TracedRun.of(sim -> {
-            Redis redis = Redis.on(sim, "redis");
-            redis.command("PING");
-            ProcessHandle.current().descendants().forEach(process -> {
-                String[] arguments = process.info().arguments().orElse(new String[0]);
-                if (arguments.length == 1 && arguments[0].endsWith("redis.conf")) {
-                    servers.add(process);
-                    files.add(Path.of(arguments[0]));
-                }
-            });
-            withProperty("sim.servers.timeout", "1", () -> redis.command("EVAL", "while true do end", "0"));
-        }, 1);
+        TracedRun run = TracedRun.of(
+                sim -> {
+                    Redis redis = Redis.on(sim, "redis");
+                    redis.command("PING");
+                    ProcessHandle.current().descendants().forEach(process -> {
+                        String[] arguments = process.info().arguments().orElse(new String[0]);
+                        if (arguments.length == 1 && arguments[0].endsWith("redis.conf")) {
+                            servers.add(process);
+                            files.add(Path.of(arguments[0]));
+                        }
+                    });
+                    withProperty("sim.servers.timeout", "1", () -> redis.command("EVAL", "while true do end", "0"));
+                },
+                1);
 
         assertThat(run.failure())
-                .startsWith("Server stuck: Redis on redis did not finish the command EVAL \"while true do end\" 0 within 1 s");
+                .startsWith(
+                        "Server stuck: Redis on redis did not finish the command EVAL \"while true do end\" 0 within 1 s");
         assertThat(servers).singleElement().matches(server -> !server.isAlive());
         assertThat(files.get(0).getParent()).doesNotExist();
     }
 
     @Test
     void invalid_setting_is_reported_with_the_output_of_the_server() {
-        TracedRun run = TracedRun.of(sim -> {
-            Redis.on(sim, "redis").setting("no-such-directive", 1);
-            sim.awaitReady();
-        }, 1);
+        TracedRun run = TracedRun.of(
+                sim -> {
+                    Redis.on(sim, "redis").setting("no-such-directive", 1);
+                    sim.awaitReady();
+                },
+                1);
 
-        assertThat(run.failure()).startsWith("Server failed: Redis on redis exited").contains("no-such-directive");
+        assertThat(run.failure())
+                .startsWith("Server failed: Redis on redis exited")
+                .contains("no-such-directive");
     }
 
     @SimTest(seeds = 1)

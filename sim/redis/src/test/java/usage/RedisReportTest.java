@@ -101,7 +101,11 @@ class RedisReportTest {
             sim.clients(2, client -> {
                 Thread.sleep(500L * client.id());
                 try (Jedis jedis = new Jedis("redis", 6379)) {
-                    assertThat(jedis.set("lock", client.name(), SetParams.setParams().nx().ex(60))).isEqualTo("OK");
+                    assertThat(jedis.set(
+                                    "lock",
+                                    client.name(),
+                                    SetParams.setParams().nx().ex(60)))
+                            .isEqualTo("OK");
                 }
                 Thread.sleep(1_000);
                 try (Jedis jedis = new Jedis("redis", 6379)) {
@@ -127,7 +131,9 @@ class RedisReportTest {
         TracedRun run = TracedRun.of(Paused.class, 1);
 
         assertThat(run.failure()).endsWith("the counter is 1");
-        assertThat(String.join("\n", run.causes().get(0).lines()).replaceAll("\\.java:\\d+", ".java:N").replaceAll("\\d\\.\\d{3} s", "T"))
+        assertThat(String.join("\n", run.causes().get(0).lines())
+                        .replaceAll("\\.java:\\d+", ".java:N")
+                        .replaceAll("\\d\\.\\d{3} s", "T"))
                 .isEqualTo("""
                         The Redis lock "lock:counter" expired at T while its holder first was paused, and second then acquired it.
                           at T, first acquired the lock with SET lock:counter mine NX PX 1000 at RedisReportTest.java:N

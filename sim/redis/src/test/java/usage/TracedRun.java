@@ -18,7 +18,8 @@ record TracedRun(Sim sim, List<String> lines, Chronicle chronicle) {
     static TracedRun of(Simulation simulation, long seed) {
         List<String> lines = new ArrayList<>();
         Chronicle chronicle = new Chronicle();
-        return new TracedRun(Sim.play(simulation, seed, Budget.USUAL, new Trace(lines::add, chronicle)), lines, chronicle);
+        return new TracedRun(
+                Sim.play(simulation, seed, Budget.USUAL, new Trace(lines::add, chronicle)), lines, chronicle);
     }
 
     static TracedRun of(Class<? extends Simulation> type, long seed) {
@@ -53,7 +54,9 @@ record TracedRun(Sim sim, List<String> lines, Chronicle chronicle) {
 
     /** Returns the violation's name and detail, or an empty string if the run passed. */
     String failure() {
-        return sim.violation() == null ? "" : sim.violation().check() + ": " + sim.violation().detail();
+        return sim.violation() == null
+                ? ""
+                : sim.violation().check() + ": " + sim.violation().detail();
     }
 
     List<Cause> causes() {

@@ -116,6 +116,9 @@ class DocumentedBlocksTest {
                     operations.md | 2026-11-22T16:00 | example
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
+                    kafka.md | @SimTest | .ci/run
+                    redis.md | @SimTest | .ci/servers
+                    redis.md | Minimal faults | example
                     postgres.md | @SimTest | .ci/servers
                     postgres.md | Lost update | example
                     postgres.md | .ci/servers | .ci/run

@@ -54,6 +54,8 @@ final class BrokerSettings {
         defaults.put("log.dirs", "/var/lib/kafka");
         // Otherwise a power loss on all replicas loses acknowledged records, and the service under test is blamed.
         defaults.put("log.flush.interval.messages", "1");
+        // Until the first election, the controllers ask each other for a leader without any delay.
+        defaults.put("controller.quorum.election.timeout.ms", "100");
         defaults.put("default.replication.factor", replicas);
         defaults.put("offsets.topic.replication.factor", replicas);
         defaults.put("transaction.state.log.replication.factor", replicas);
@@ -78,8 +80,9 @@ final class BrokerSettings {
 
     void put(String name, String value) {
         if (RESERVED.contains(name)) {
-            throw new IllegalArgumentException("The setting " + name
-                    + " cannot be changed, because the brokers' addresses and roles depend on it. For another layout, use sim.cluster.");
+            throw new IllegalArgumentException(
+                    "The setting " + name
+                            + " cannot be changed, because the brokers' addresses and roles depend on it. For another layout, use sim.cluster.");
         }
         overrides.put(name, value);
     }

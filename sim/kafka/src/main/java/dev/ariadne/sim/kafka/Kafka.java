@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Real Kafka brokers in KRaft mode, each on its own simulated machine. The brokers come from the test's class path, and all faults apply to them.
@@ -25,11 +26,14 @@ public final class Kafka {
 
     private static final List<String> LOG_LEVELS = List.of("OFF", "ERROR", "WARN", "INFO", "DEBUG", "TRACE");
 
+    private final Sim sim;
     private final List<Machine> brokers;
     private final BrokerSettings settings;
     private final List<Topic> topics = new ArrayList<>();
+    private int readers;
 
     private Kafka(Sim sim, List<String> hosts) {
+        this.sim = sim;
         ClassLoader classPath = TestClasses.defaultOrigin();
         requireClass(BrokerMain.KAFKA_MAIN, classPath);
         Class<?> storageTool = requireClass("kafka.tools.StorageTool", classPath);
@@ -130,10 +134,20 @@ public final class Kafka {
         requireUnstarted("logLevel");
         String upperCase = level.toUpperCase(Locale.ROOT);
         if (!LOG_LEVELS.contains(upperCase)) {
-            throw new IllegalArgumentException("The log level must be one of " + LOG_LEVELS + ", but is " + level + ".");
+            throw new IllegalArgumentException(
+                    "The log level must be one of " + LOG_LEVELS + ", but is " + level + ".");
         }
-        brokers.forEach(broker -> BrokerLogging.configure(broker, upperCase));
+        brokers.forEach(broker -> KafkaLogging.configure(broker, upperCase));
         return this;
+    }
+
+    /**
+     * Reads the committed values of a topic as UTF-8 text, ordered by partition and then by offset. A tombstone is null. A consumer on a new
+     * machine reads them, so simulated time passes, and only the test method can call this. The run fails if the topic does not exist.
+     */
+    public List<@Nullable String> values(String topic) {
+        sim.awaitReady();
+        return TopicReader.read(sim, broker(1).name() + "-reader" + ++readers, bootstrapServers(), topic);
     }
 
     /** Returns the machine of the broker with the given {@code node.id}, counted from 1. */
@@ -157,7 +171,8 @@ public final class Kafka {
     }
 
     private void requireUnstarted(String method) {
-        if (brokers.stream().anyMatch(broker -> broker.isUp() || broker.exitStatus().isPresent())) {
+        if (brokers.stream()
+                .anyMatch(broker -> broker.isUp() || broker.exitStatus().isPresent())) {
             throw new IllegalStateException(
                     "The brokers have already started. Call " + method + "() before simulated time passes.");
         }

@@ -26,10 +26,11 @@ final class PropertiesText {
 
     static String format(Map<String, String> map) {
         StringBuilder text = new StringBuilder();
-        new TreeMap<>(map).forEach((name, value) -> text.append(escape(name, "\\ =:#!"))
-                .append('=')
-                .append(escape(value, "\\ "))
-                .append('\n'));
+        new TreeMap<>(map)
+                .forEach((name, value) -> text.append(escape(name, "\\ =:#!"))
+                        .append('=')
+                        .append(escape(value, "\\ "))
+                        .append('\n'));
         return text.toString();
     }
 

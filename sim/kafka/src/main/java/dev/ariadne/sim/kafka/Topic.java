@@ -10,8 +10,8 @@ record Topic(String name, int partitions, Map<String, String> settings) {
 
     Topic {
         if (!name.matches("[a-zA-Z0-9._-]{1,249}") || name.equals(".") || name.equals("..")) {
-            throw new IllegalArgumentException("'" + name
-                    + "' is not a valid topic name. Use up to 249 ASCII letters, digits, '.', '_' and '-'.");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not a valid topic name. Use up to 249 ASCII letters, digits, '.', '_' and '-'.");
         }
         if (partitions < 1) {
             throw new IllegalArgumentException(

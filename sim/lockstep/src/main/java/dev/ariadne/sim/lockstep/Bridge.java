@@ -41,6 +41,9 @@ public final class Bridge<S extends RealServer> {
     /** Wakes the relay of the machine's current process; null before that process has attached itself, and after it has ended. */
     private @Nullable Runnable wakeRelay;
 
+    /** The process whose relay attached itself last. A process that has just been started has not yet replaced its predecessor's server. */
+    private int attachedIncarnation;
+
     /** The server's monotonic clock minus the machine's. The machine's clock has an arbitrary origin. */
     private @Nullable Long monotonicOffset;
 
@@ -108,7 +111,7 @@ public final class Bridge<S extends RealServer> {
             try {
                 long elapsed = sim.world().now() - worldNanosOfReading;
                 setClocks(monotonicNanos + elapsed, epochNanos + elapsed);
-                if (!machine.isUp()) {
+                if (!machine.isUp() || incarnation() != attachedIncarnation) {
                     killIfServing();
                 }
                 startIfStopped();
@@ -159,6 +162,7 @@ public final class Bridge<S extends RealServer> {
     void attach(Runnable wake) throws IOException {
         killIfServing();
         wakeRelay = wake;
+        attachedIncarnation = incarnation();
         startIfStopped();
     }
 
@@ -178,6 +182,10 @@ public final class Bridge<S extends RealServer> {
 
     long deadline() {
         return isRunning && !hasFailed ? server.deadline() : RealServer.NEVER;
+    }
+
+    private int incarnation() {
+        return sim.supervisor().process(machine.id()).incarnations();
     }
 
     private void killIfServing() throws IOException {

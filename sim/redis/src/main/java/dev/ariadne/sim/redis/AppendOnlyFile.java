@@ -37,6 +37,11 @@ final class AppendOnlyFile {
         this.disk = disk;
     }
 
+    /** Returns whether the disk has lost power or has been wiped since the server started. */
+    boolean hasPendingFault() {
+        return disk.powerLosses() != powerLosses || disk.wipes() != wipes;
+    }
+
     /** Removes the writes that have not survived the end of the last process, and returns whether there were any. */
     boolean discardLostWrites() throws IOException {
         long size = size();

@@ -24,7 +24,11 @@ record Command(byte[] bytes, List<String> words) {
         for (String text : texts) {
             String word = new String(text.getBytes(UTF_8), ISO_8859_1);
             words.add(word);
-            request.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+            request.append('$')
+                    .append(word.length())
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
         }
         return new Command(request.toString().getBytes(ISO_8859_1), words);
     }

@@ -34,7 +34,8 @@ final class Conversation {
             case "CLIENT" -> {
                 if (command.keyword(1).equals("REPLY")) {
                     skipsNextReply = command.keyword(2).equals("SKIP") && !repliesAreOff;
-                    repliesAreOff = command.keyword(2).equals("OFF") || (repliesAreOff && !command.keyword(2).equals("ON"));
+                    repliesAreOff = command.keyword(2).equals("OFF")
+                            || (repliesAreOff && !command.keyword(2).equals("ON"));
                     isSilent = skipsNextReply;
                 }
             }

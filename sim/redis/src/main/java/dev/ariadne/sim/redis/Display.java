@@ -25,7 +25,9 @@ final class Display {
                 case '"', '\\' -> text.append('\\').append(c);
                 case '\n' -> text.append("\\n");
                 case '\r' -> text.append("\\r");
-                default -> text.append(c >= ' ' && c <= '~' ? c : "\\x" + HexFormat.of().toHexDigits((byte) c));
+                default ->
+                    text.append(
+                            c >= ' ' && c <= '~' ? c : "\\x" + HexFormat.of().toHexDigits((byte) c));
             }
         }
         return text + (index < bytes.length() ? "...\"" : "\"");

@@ -79,21 +79,34 @@ final class ExpiredLocks implements CauseFinder {
         if (pause != null) {
             evidence.add(pause.start, holder + " was paused for " + duration(pause.end - pause.start));
         }
-        evidence.add(lease.expiresAt, lease.isLost ? chronicle.nameOf(server) + " restarted without the key" : "the key expired");
+        evidence.add(
+                lease.expiresAt,
+                lease.isLost ? chronicle.nameOf(server) + " restarted without the key" : "the key expired");
         evidence.add(second, other + " acquired the lock with " + second.command());
         long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
         long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
         firstEffect(chronicle, first.machine(), actsFrom, actsUntil, lease.key)
-                .ifPresent(effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+                .ifPresent(
+                        effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
         if (reliesOnLock && late != null) {
-            String action = lease.hasDeletedLate ? " deleted the lock of another holder with " : " still relied on the lock in ";
+            String action = lease.hasDeletedLate
+                    ? " deleted the lock of another holder with "
+                    : " still relied on the lock in ";
             evidence.add(late, holder + action + late.command());
         }
         int score = 10 + (pause != null ? 25 : 0) + (reliesOnLock ? 35 : 0) + (isEveryFaultSuspect ? 30 : 0);
-        String summary = "The Redis lock " + Display.quoted(lease.key) + (lease.isLost ? " was lost in a restart at " : " expired at ") + seconds(lease.expiresAt) + " while its holder "
-                + holder + (pause != null ? " was paused" : " was still working") + ", and " + other + " then acquired it.";
+        String summary = "The Redis lock " + Display.quoted(lease.key)
+                + (lease.isLost ? " was lost in a restart at " : " expired at ") + seconds(lease.expiresAt)
+                + " while its holder " + holder + (pause != null ? " was paused" : " was still working") + ", and "
+                + other + " then acquired it.";
         return Optional.of(new Cause(
-                Cause.Kind.EXPIRED_LOCK, server, lease.expiresAt, summary, evidence.details(), evidence.activities(), score));
+                Cause.Kind.EXPIRED_LOCK,
+                server,
+                lease.expiresAt,
+                summary,
+                evidence.details(),
+                evidence.activities(),
+                score));
     }
 
     /** A plain SET with a time to live writes a cache entry. SETNX and a later EXPIRE are the oldest recipe for a lock. */
@@ -129,7 +142,8 @@ final class ExpiredLocks implements CauseFinder {
     /** Returns the first request or file change of a machine in an interval, apart from its commands for the lock. */
     private static Optional<Activity> firstEffect(Chronicle chronicle, int machine, long from, long to, String key) {
         return chronicle.activities().stream()
-                .filter(activity -> activity.machine() == machine && activity.kind().isEffect())
+                .filter(activity ->
+                        activity.machine() == machine && activity.kind().isEffect())
                 .filter(activity -> activity.time() >= from && activity.time() <= to)
                 .filter(activity -> !activity.text().contains(key))
                 .findFirst();
@@ -162,11 +176,15 @@ final class ExpiredLocks implements CauseFinder {
 
         void add(long time, @Nullable Activity activity, String text) {
             String line = activity == null ? "" : activity.origin().line();
-            steps.add(new Step(time, activity, "at " + seconds(time) + ", " + text + (line.isEmpty() ? "" : " at " + line)));
+            steps.add(new Step(
+                    time, activity, "at " + seconds(time) + ", " + text + (line.isEmpty() ? "" : " at " + line)));
         }
 
         List<String> details() {
-            return steps.stream().sorted(Comparator.comparingLong(Step::time)).map(Step::text).toList();
+            return steps.stream()
+                    .sorted(Comparator.comparingLong(Step::time))
+                    .map(Step::text)
+                    .toList();
         }
 
         List<Activity> activities() {

@@ -62,7 +62,8 @@ final class GatedProcess implements Closeable {
     }
 
     /** Starts the server, and waits until it has loaded its data. If that fails, closing the folder ends the process. */
-    GatedProcess(Bridge<?> bridge, ServerFolder folder, Path program, Path configuration, long seed) throws IOException {
+    GatedProcess(Bridge<?> bridge, ServerFolder folder, Path program, Path configuration, long seed)
+            throws IOException {
         this.bridge = bridge;
         this.folder = folder.path();
         Path gateSocket = this.folder.resolve("gate");
@@ -112,7 +113,8 @@ final class GatedProcess implements Closeable {
         while (bytes.hasRemaining() && connection.isOpen()) {
             int count;
             try {
-                count = connection.channel.write(bytes.slice(bytes.position(), Math.min(bytes.remaining(), input.capacity())));
+                count = connection.channel.write(
+                        bytes.slice(bytes.position(), Math.min(bytes.remaining(), input.capacity())));
             } catch (IOException closedByServer) {
                 connection.channel.close();
                 return;

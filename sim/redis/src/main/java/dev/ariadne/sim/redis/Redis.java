@@ -61,8 +61,9 @@ public final class Redis {
      */
     public Redis setting(String name, Object value) {
         if (bridge.hasStarted()) {
-            throw new IllegalStateException("Redis on " + machine()
-                    + " has already started. Call setting() before its first command and before simulated time passes.");
+            throw new IllegalStateException(
+                    "Redis on " + machine()
+                            + " has already started. Call setting() before its first command and before simulated time passes.");
         }
         settings.put(name, value.toString());
         return this;

@@ -57,7 +57,12 @@ final class RedisServer implements RealServer {
     }
 
     private void tell(String text) {
-        trace.tell(sim.world().now(), Redis.PROTOCOL, bridge.machine().id(), bridge.machine().id(), text);
+        trace.tell(
+                sim.world().now(),
+                Redis.PROTOCOL,
+                bridge.machine().id(),
+                bridge.machine().id(),
+                text);
     }
 
     @Override
@@ -66,7 +71,9 @@ final class RedisServer implements RealServer {
         if (folder == null) {
             folder = ServerFolder.create();
             log = new AppendOnlyFile(
-                    folder.path(), settings, sim.supervisor().process(bridge.machine().id()).disk());
+                    folder.path(),
+                    settings,
+                    sim.supervisor().process(bridge.machine().id()).disk());
         }
         if (log().discardLostWrites()) {
             tell(settings.isPersistent() ? "restarts without its unsynced writes" : "restarts without its data");
@@ -116,6 +123,12 @@ final class RedisServer implements RealServer {
 
     @Override
     public void runTimers() throws IOException {
+        // The test can start the server of a machine that is down, and that machine can then lose its power or its
+        // disk.
+        if (log().hasPendingFault()) {
+            kill();
+            start();
+        }
         if (bridge.monotonicMicros() >= deadline()) {
             process().run(() -> "its timers");
             log().syncIfDue(bridge.monotonicMicros());
@@ -125,6 +138,10 @@ final class RedisServer implements RealServer {
 
     @Override
     public Session accept(ClientConnection client) throws IOException {
+        int idleSeconds = settings.keepAliveSeconds();
+        if (idleSeconds > 0) { // the options that the server sets on a TCP socket
+            client.keepAlive(new ClientConnection.KeepAlive(idleSeconds, Math.max(1, idleSeconds / 3), 3));
+        }
         ClientSession session = new ClientSession(client, process().connect());
         sessions.add(session);
         handleOutput(null);
@@ -200,7 +217,8 @@ final class RedisServer implements RealServer {
                 conversation.sent(command);
                 process().execute(connection, command);
                 position += command.bytes().length;
-                handleOutput(new Leases.Request(command, client, position - 1, sim.world().now()));
+                handleOutput(new Leases.Request(
+                        command, client, position - 1, sim.world().now()));
             }
         }
 

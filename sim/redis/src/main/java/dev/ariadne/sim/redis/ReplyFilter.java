@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 /** Removes what describes the real computer, such as memory use, from the replies to INFO, CLIENT INFO and CLIENT LIST. */
 final class ReplyFilter {
     /** Lists the fields of INFO to keep, because each version of the server adds others. */
-    private static final Pattern KEPT = Pattern.compile("(redis|valkey)_version|server_name|(redis|server)_mode|arch_bits"
-            + "|run_id|process_id|server_time_usec|uptime_in_.*|hz|configured_hz|lru_clock"
-            + "|(connected|blocked|tracking|pubsub|watching)_clients|maxclients|maxmemory|maxmemory_human|maxmemory_policy"
-            + "|loading|async_loading|rdb_bgsave_in_progress|aof_rewrite_in_progress|rdb_changes_since_last_save"
-            + "|total_(connections_received|commands_processed|error_replies)|rejected_connections"
-            + "|(expired|evicted)_keys|keyspace_(hits|misses)|pubsub(shard)?_(channels|patterns)|number_of_.*"
-            + "|role|connected_slaves|master_replid2?|master_failover_state|cluster_enabled"
-            + "|cmdstat_.*|errorstat_.*|db\\d+");
+    private static final Pattern KEPT =
+            Pattern.compile("(redis|valkey)_version|server_name|(redis|server)_mode|arch_bits"
+                    + "|run_id|process_id|server_time_usec|uptime_in_.*|hz|configured_hz|lru_clock"
+                    + "|(connected|blocked|tracking|pubsub|watching)_clients|maxclients|maxmemory|maxmemory_human|maxmemory_policy"
+                    + "|loading|async_loading|rdb_bgsave_in_progress|aof_rewrite_in_progress|rdb_changes_since_last_save"
+                    + "|total_(connections_received|commands_processed|error_replies)|rejected_connections"
+                    + "|(expired|evicted)_keys|keyspace_(hits|misses)|pubsub(shard)?_(channels|patterns)|number_of_.*"
+                    + "|role|connected_slaves|master_replid2?|master_failover_state|cluster_enabled"
+                    + "|cmdstat_.*|errorstat_.*|db\\d+");
 
     /** The byte counts of a client. Its output includes the fields of INFO that were removed. */
     private static final Pattern CLIENT_SIZES = Pattern.compile(" (tot-mem|tot-net-out|rbs|rbp|obl|oll|omem)=\\d+");

@@ -59,7 +59,8 @@ final class RespBuffer {
         for (int at = start; at < end; at++) {
             if (data[at] == '\n') {
                 byte[] line = take(at + 1);
-                String text = new String(line, ISO_8859_1).replaceAll("[\"']", "").strip();
+                String text =
+                        new String(line, ISO_8859_1).replaceAll("[\"']", "").strip();
                 return new Command(line, text.isEmpty() ? List.of() : List.of(text.split("\\s+")));
             }
         }

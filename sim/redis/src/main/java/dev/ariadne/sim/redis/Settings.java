@@ -71,7 +71,8 @@ final class Settings {
     void put(String name, String value) {
         if (!name.matches("[\\w-]+") || value.contains("\n") || value.contains("\r")) {
             throw new IllegalArgumentException(
-                    "A setting must be one directive of redis.conf and its value on one line, but its name is '" + name + "'.");
+                    "A setting must be one directive of redis.conf and its value on one line, but its name is '" + name
+                            + "'.");
         }
         objection(name, value).ifPresent(reason -> {
             throw new IllegalArgumentException("The setting " + name + " is not supported, because " + reason + ".");
@@ -98,6 +99,15 @@ final class Settings {
         };
     }
 
+    /** Returns {@code tcp-keepalive}, at most Linux's limit. The server has already rejected an invalid value. */
+    int keepAliveSeconds() {
+        String seconds = directives
+                .getOrDefault("tcp-keepalive", "300")
+                .replace("\"", "")
+                .strip();
+        return Math.min(Short.MAX_VALUE, Integer.parseInt(seconds));
+    }
+
     Optional<String> password() {
         return Optional.ofNullable(directives.get("requirepass")).map(value -> value.replaceAll("^\"(.*)\"$", "$1"));
     }
@@ -107,7 +117,10 @@ final class Settings {
         StringBuilder text = new StringBuilder(FIXED);
         directives.forEach((name, value) -> {
             if (!isSimulated(name)) {
-                text.append(name).append(' ').append(value.isEmpty() ? "\"\"" : value).append('\n');
+                text.append(name)
+                        .append(' ')
+                        .append(value.isEmpty() ? "\"\"" : value)
+                        .append('\n');
             }
         });
         return text.toString();

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 class ProtocolTest {
     @Test
     void replies_of_every_type_are_described_however_the_stream_is_split() {
-        byte[] stream = bytes("+OK\r\n-ERR no\r\n:-7\r\n$4\r\na\r\nb\r\n$-1\r\n*-1\r\n*0\r\n*2\r\n*1\r\n:1\r\n$0\r\n\r\n_\r\n#t\r\n,1.5\r\n"
-                + "%1\r\n+k\r\n~1\r\n(12\r\n>2\r\n$7\r\nmessage\r\n$1\r\n\u00ff\r\n|1\r\n+ttl\r\n:3\r\n+value\r\n");
+        byte[] stream = bytes(
+                "+OK\r\n-ERR no\r\n:-7\r\n$4\r\na\r\nb\r\n$-1\r\n*-1\r\n*0\r\n*2\r\n*1\r\n:1\r\n$0\r\n\r\n_\r\n#t\r\n,1.5\r\n"
+                        + "%1\r\n+k\r\n~1\r\n(12\r\n>2\r\n$7\r\nmessage\r\n$1\r\n\u00ff\r\n|1\r\n+ttl\r\n:3\r\n+value\r\n");
         for (int chunk = 1; chunk <= stream.length; chunk++) {
             RespBuffer buffer = new RespBuffer();
             List<String> replies = new ArrayList<>();
@@ -25,7 +26,8 @@ class ProtocolTest {
                 }
             }
             assertThat(String.join(" ", replies))
-                    .isEqualTo("OK (error) ERR no -7 \"a\\r\\nb\" (nil) (nil) [] [[1], \"\"] (nil) true 1.5 {k: [12]} [\"message\", \"\\xff\"] value");
+                    .isEqualTo(
+                            "OK (error) ERR no -7 \"a\\r\\nb\" (nil) (nil) [] [[1], \"\"] (nil) true 1.5 {k: [12]} [\"message\", \"\\xff\"] value");
         }
     }
 
@@ -40,14 +42,17 @@ class ProtocolTest {
 
     @Test
     void long_commands_and_deep_replies_stay_short() {
-        assertThat(Command.of("EVALSHA", "0123456789abcdef", "1", "x".repeat(1_000)).toString())
+        assertThat(Command.of("EVALSHA", "0123456789abcdef", "1", "x".repeat(1_000))
+                        .toString())
                 .isEqualTo("EVALSHA 01234567... 1 \"" + "x".repeat(60) + "...\"");
-        assertThat(new Reply(bytes("*1\r\n".repeat(50_000) + ":1\r\n")).toString()).hasSizeLessThan(210);
+        assertThat(new Reply(bytes("*1\r\n".repeat(50_000) + ":1\r\n")).toString())
+                .hasSizeLessThan(210);
     }
 
     @Test
     void random_bytes_never_throw_and_requests_lose_no_byte() {
-        List<String> pieces = List.of("*", "$", "%", "|", ":", "_", "-1", "0", "1", "2", "999999999", "x", "\r\n", "\r\n", "\r\n", "\n");
+        List<String> pieces = List.of(
+                "*", "$", "%", "|", ":", "_", "-1", "0", "1", "2", "999999999", "x", "\r\n", "\r\n", "\r\n", "\n");
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
             StringBuilder text = new StringBuilder();
@@ -94,8 +99,10 @@ class ProtocolTest {
 
     @Test
     void info_keeps_only_the_fields_that_follow_the_seed() {
-        String text = "txt:# Server\r\nredis_version:7.0.15\r\nos:Linux\r\ntcp_port:0\r\n\r\nnew_field:1\r\ndb0:keys=1\r\n";
-        Reply filtered = ReplyFilter.apply(Command.of("info"), new Reply(bytes("=" + text.length() + "\r\n" + text + "\r\n")));
+        String text =
+                "txt:# Server\r\nredis_version:7.0.15\r\nos:Linux\r\ntcp_port:0\r\n\r\nnew_field:1\r\ndb0:keys=1\r\n";
+        Reply filtered =
+                ReplyFilter.apply(Command.of("info"), new Reply(bytes("=" + text.length() + "\r\n" + text + "\r\n")));
 
         assertThat(filtered.firstText())
                 .isEqualTo("txt:# Server\r\nredis_version:7.0.15\r\ntcp_port:6379\r\n\r\ndb0:keys=1\r\n");

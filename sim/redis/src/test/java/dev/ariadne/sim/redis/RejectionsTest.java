@@ -29,7 +29,13 @@ class RejectionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"INFO", "MEMORY USAGE k", "CONFIG GET save", "CONFIG SET notify-keyspace-events Ex", "CONFIG SET maxmemory 0"})
+            strings = {
+                "INFO",
+                "MEMORY USAGE k",
+                "CONFIG GET save",
+                "CONFIG SET notify-keyspace-events Ex",
+                "CONFIG SET maxmemory 0"
+            })
     void similar_command_is_accepted(String text) {
         assertThatCode(() -> UnsupportedCommands.check(Command.of(text.split(" ")), false))
                 .doesNotThrowAnyException();
@@ -58,6 +64,7 @@ class RejectionsTest {
     @Test
     void missing_program_is_named() {
         assertThatThrownBy(() -> ServerProgram.find("/no/such/redis-server"))
-                .hasMessage("-Dsim.redis must name redis-server or valkey-server, but /no/such/redis-server is not an executable file.");
+                .hasMessage(
+                        "-Dsim.redis must name redis-server or valkey-server, but /no/such/redis-server is not an executable file.");
     }
 }

@@ -7,7 +7,7 @@ import java.util.Locale;
  * Configures whichever logging library a broker finds on the test's class path. Otherwise the broker would use the configuration of the service
  * under test, or Logback's default level DEBUG, which takes much of a run's time.
  */
-final class BrokerLogging {
+final class KafkaLogging {
     private static final String LOGBACK_FILE = "/etc/kafka/logback.xml";
     private static final String LOGBACK = """
             <configuration>
@@ -28,12 +28,12 @@ final class BrokerLogging {
             rootLogger.appenderRef.out.ref=out
             """;
 
-    private BrokerLogging() {}
+    private KafkaLogging() {}
 
-    static void configure(Machine broker, String level) {
-        broker.write(LOGBACK_FILE, LOGBACK.replace("LEVEL", level));
-        broker.write(LOG4J_FILE, LOG4J.replace("LEVEL", level));
-        broker.property("logback.configurationFile", LOGBACK_FILE)
+    static void configure(Machine machine, String level) {
+        machine.write(LOGBACK_FILE, LOGBACK.replace("LEVEL", level));
+        machine.write(LOG4J_FILE, LOG4J.replace("LEVEL", level));
+        machine.property("logback.configurationFile", LOGBACK_FILE)
                 .property("log4j2.configurationFile", LOG4J_FILE)
                 .property("org.slf4j.simpleLogger.defaultLogLevel", level.toLowerCase(Locale.ROOT));
     }

@@ -1,0 +1,105 @@
+package dev.ariadne.sim.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.hook.MachineHooks;
+import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A program that copies the values of a topic to a file for the test. It uses reflection for the same reason as {@link TopicAdmin}. */
+final class TopicReader {
+    /** Holds one line for each record: its value in Base64, or {@link #TOMBSTONE}. */
+    private static final String FILE = "/tmp/values";
+
+    private static final String TOMBSTONE = "-";
+    private static final String DONE = "The topic has been read.";
+    private static final String PACKAGE = "org.apache.kafka.";
+
+    private final ClassLoader classes = Thread.currentThread().getContextClassLoader();
+    private final Class<?> consumerType = classes.loadClass(PACKAGE + "clients.consumer.KafkaConsumer");
+    private final Class<?> partitionType = classes.loadClass(PACKAGE + "common.TopicPartition");
+    private final Object consumer;
+
+    private TopicReader(String bootstrapServers) throws ReflectiveOperationException {
+        String deserializer = PACKAGE + "common.serialization.ByteArrayDeserializer";
+        Map<String, String> settings = Map.of(
+                "bootstrap.servers",
+                bootstrapServers,
+                "key.deserializer",
+                deserializer,
+                "value.deserializer",
+                deserializer,
+                "isolation.level",
+                "read_committed",
+                "auto.offset.reset",
+                "earliest",
+                "allow.auto.create.topics",
+                "false");
+        consumer = consumerType.getConstructor(Map.class).newInstance(settings);
+    }
+
+    /** Runs this program on a new machine, and returns the values that it has read. */
+    static List<@Nullable String> read(Sim sim, String machineName, String bootstrapServers, String topic) {
+        Machine machine = sim.server(machineName, TopicReader.class, bootstrapServers, topic)
+                .readyOnLog(DONE);
+        KafkaLogging.configure(machine, "WARN");
+        sim.supervisor().spare(machine.id());
+        sim.awaitReady();
+        machine.kill();
+        List<@Nullable String> values = new ArrayList<>();
+        machine.read(FILE)
+                .lines()
+                .forEach(line -> values.add(
+                        line.equals(TOMBSTONE)
+                                ? null
+                                : new String(Base64.getDecoder().decode(line), UTF_8)));
+        return Collections.unmodifiableList(values);
+    }
+
+    /** The arguments are the bootstrap servers and the topic. */
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException, InterruptedException {
+        Files.write(Path.of(FILE), new TopicReader(arguments[0]).lines(arguments[1]));
+        MachineHooks.out(System.out).println(DONE);
+        TimeUnit.DAYS.sleep(1); // until the test kills it, because a server that exits is restarted
+    }
+
+    private List<String> lines(String topic) throws ReflectiveOperationException {
+        int partitions = ((List<?>) call("partitionsFor", String.class, topic)).size();
+        if (partitions == 0) {
+            throw new AssertionError(
+                    "The topic " + topic + " does not exist. Check its name, or declare it with topic().");
+        }
+        List<String> lines = new ArrayList<>();
+        for (int index = 0; index < partitions; index++) {
+            Object partition =
+                    partitionType.getConstructor(String.class, int.class).newInstance(topic, index);
+            consumerType.getMethod("assign", Collection.class).invoke(consumer, List.of(partition));
+            Map<?, ?> ends = (Map<?, ?>) call("endOffsets", Collection.class, List.of(partition));
+            long end = (Long) Objects.requireNonNull(ends.get(partition));
+            while ((Long) call("position", partitionType, partition) < end) {
+                for (Object record : (Iterable<?>) call("poll", Duration.class, Duration.ofSeconds(1))) {
+                    byte[] value = (byte[]) record.getClass().getMethod("value").invoke(record);
+                    lines.add(value == null ? TOMBSTONE : Base64.getEncoder().encodeToString(value));
+                }
+            }
+        }
+        return lines;
+    }
+
+    private Object call(String method, Class<?> parameter, Object argument) throws ReflectiveOperationException {
+        return consumerType.getMethod(method, parameter).invoke(consumer, argument);
+    }
+}
