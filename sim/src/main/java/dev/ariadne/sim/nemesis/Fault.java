@@ -316,7 +316,7 @@ public sealed interface Fault {
     record AtSite(int node, String site, long nth, Fault fault) implements Fault {
         public AtSite {
             checkSite(node, site, nth);
-            checkArgument(!(fault instanceof ThreadSwitch), "a hold or wake-up names its own site");
+            checkArgument(!Switches.isSwitch(fault), "a hold or wake-up names its own site");
         }
 
         /** Returns the signal that a run reaches when this kind of fault begins at this site, on any machine. */
@@ -327,11 +327,11 @@ public sealed interface Fault {
         }
     }
 
-    /** A scheduling decision. It counts from the start of the run, so its time in a plan is always 0. */
-    sealed interface ThreadSwitch extends Fault {}
-
-    /** Holds the thread that passes a code site for the machine's {@code nth} time. A hold of 0 only lets other threads run first. */
-    record Hold(int node, String site, long nth, long nanos) implements ThreadSwitch {
+    /**
+     * Holds the thread that passes a code site for the machine's {@code nth} time in the run. A hold of 0 only lets other threads run first. Its
+     * time in a plan is always 0, like that of a {@link WakeUp}.
+     */
+    record Hold(int node, String site, long nth, long nanos) implements Fault {
         public Hold {
             checkSite(node, site, nth);
             checkNanos(nanos);
@@ -339,7 +339,7 @@ public sealed interface Fault {
     }
 
     /** Ends the machine's {@code nth} wait at a code site spuriously. */
-    record WakeUp(int node, String site, long nth) implements ThreadSwitch {
+    record WakeUp(int node, String site, long nth) implements Fault {
         public WakeUp {
             checkSite(node, site, nth);
         }

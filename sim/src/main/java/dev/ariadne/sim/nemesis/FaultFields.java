@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** The fields of one plan line. Reading a field removes it, so that unknown fields can be reported. */
 final class FaultFields {
     /** The last field of a line. Its value is the rest of the line, and may contain spaces. */
-    private static final String LAST = "then";
+    private static final String LAST = "inject";
 
     private final Map<String, String> values = new LinkedHashMap<>();
 

@@ -118,10 +118,10 @@ public final class Nemesis {
 
     /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
     void schedule(@Nullable String kind, TimedFault timed) {
-        if (timed.fault() instanceof Fault.ThreadSwitch line) {
+        if (Switches.isSwitch(timed)) {
             // A switch is not an event, so that a planned schedule has the hash of the run that recorded it.
             if (schedule != null) {
-                schedule.plan(Switches.fromLine(line));
+                schedule.plan(Switches.fromLine(timed.fault()));
             }
             return;
         }

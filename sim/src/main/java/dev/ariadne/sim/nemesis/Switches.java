@@ -14,7 +14,11 @@ public final class Switches {
     private Switches() {}
 
     public static boolean isSwitch(TimedFault line) {
-        return line.fault() instanceof Fault.ThreadSwitch;
+        return isSwitch(line.fault());
+    }
+
+    static boolean isSwitch(Fault fault) {
+        return fault instanceof Fault.Hold || fault instanceof Fault.WakeUp;
     }
 
     /** Returns the holds and wake-ups of a plan. */
@@ -57,7 +61,7 @@ public final class Switches {
                         : new Fault.Hold(made.machine(), made.site(), made.nth(), made.nanos()));
     }
 
-    static Switch fromLine(Fault.ThreadSwitch line) {
+    static Switch fromLine(Fault line) {
         if (line instanceof Fault.Hold hold) {
             return new Switch(hold.node(), hold.site(), hold.nth(), hold.nanos());
         }

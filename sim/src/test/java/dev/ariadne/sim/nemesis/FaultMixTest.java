@@ -36,7 +36,10 @@ class FaultMixTest {
         }
         assertThat(drawn)
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
-                        .filter(type -> type != Fault.Custom.class) // Only a test can define custom faults.
+                        // Only a test can define custom faults, and only a run knows its code sites.
+                        .filter(type -> !List.of(
+                                        Fault.Custom.class, Fault.AtSite.class, Fault.Hold.class, Fault.WakeUp.class)
+                                .contains(type))
                         .map(Class::getSimpleName)
                         .sorted()
                         .toList());

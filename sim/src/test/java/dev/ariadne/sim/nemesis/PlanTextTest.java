@@ -66,6 +66,9 @@ class PlanTextTest {
             new Fault.SkipClock(2, Long.MAX_VALUE),
             new Fault.SetClock(2, -14),
             new Fault.Custom("evict-cache", 1, 16),
+            new Fault.Hold(1, "com.acme.Client.send:42.2", 3, 17),
+            new Fault.WakeUp(1, "Main.main:7", 1),
+            new Fault.AtSite(1, "com.acme.Log.<init>:80~3fa2c001", 2, new Fault.Hang("leader", 1, 2, 3)),
             new Fault.Stop(1, 14),
             new Fault.StopTarget("leader", 15));
 
