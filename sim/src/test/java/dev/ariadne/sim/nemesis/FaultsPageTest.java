@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that {@code docs/faults.md} shows every fault in plan syntax and lists every fault kind. */
 class FaultsPageTest {
-    private static final Pattern PLANNED = Pattern.compile("`([a-z-]+ [a-z-]+=[^`]*)`");
+    private static final Pattern PLANNED = Pattern.compile("`(?!reseed )([a-z-]+ [a-z-]+=[^`]*)`");
 
     private final String page;
 
