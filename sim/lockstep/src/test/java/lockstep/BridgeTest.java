@@ -134,10 +134,12 @@ class BridgeTest {
     @SimTest(seeds = 2)
     void output_of_a_direct_call_reaches_a_waiting_client(Sim sim) {
         Bridge<Echo> bridge = echo(sim);
-        sim.after(Duration.ofSeconds(5), () -> bridge.call(server -> {
-            server.say("news\n");
-            return null;
-        }));
+        sim.after(
+                Duration.ofSeconds(5),
+                () -> bridge.call(server -> {
+                    server.say("news\n");
+                    return null;
+                }));
         assertThat(sim.call(() -> exchange(""))).isEqualTo("news");
     }
 

@@ -41,7 +41,8 @@ class CleanupTest {
     }
 
     private ProcessBuilder victim(String... options) {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1"));
+        List<String> command =
+                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add("-Dsim.postgres=" + System.getProperty("sim.postgres", ""));
         command.addAll(List.of(options));
@@ -73,7 +74,9 @@ class CleanupTest {
         List<Path> data = new ArrayList<>();
         Sim.play(
                 sim -> {
-                    data.add(Path.of(Postgres.on(sim, "db").queryColumn("show data_directory").get(0)));
+                    data.add(Path.of(Postgres.on(sim, "db")
+                            .queryColumn("show data_directory")
+                            .get(0)));
                     throw sim.fail("on purpose");
                 },
                 1,
@@ -86,7 +89,8 @@ class CleanupTest {
     @Test
     void one_sentence_says_what_to_install() throws Exception {
         assertThat(output(victim("-Dsim.postgres=" + folder)))
-                .containsExactly("-Dsim.postgres=" + folder + " must name the folder that contains the programs postgres and initdb.");
+                .containsExactly("-Dsim.postgres=" + folder
+                        + " must name the folder that contains the programs postgres and initdb.");
         ProcessBuilder withoutCompiler = victim("-Dsim.servers.cache=" + folder);
         Path path = Files.createDirectory(folder.resolve("bin"));
         Stream.of(System.getenv("PATH").split(":", -1))

@@ -39,7 +39,8 @@ class DeterminismTest {
         assertThat(reached).containsKeys(MixedWorkload.ERRORS.values().toArray(String[]::new));
         assertThat(reached).containsKeys(MixedWorkload.WAITS.toArray(String[]::new));
         System.out.printf(
-                "%d seeds, 3 equal hashes each, digest %08x; %s; faults %s%n", SEEDS, hashes.hashCode(), reached, faults);
+                "%d seeds, 3 equal hashes each, digest %08x; %s; faults %s%n",
+                SEEDS, hashes.hashCode(), reached, faults);
     }
 
     private static Map<Long, String> hashes(Map<Long, Sim> runs) {
@@ -62,7 +63,8 @@ class DeterminismTest {
         Runs runs = new Runs(DeterminismTest.class, "readsRealPath");
         List<String> one = new ArrayList<>();
         List<String> other = new ArrayList<>();
-        assertThat(Runs.hash(runs.seed(1, new Trace(one::add)))).isNotEqualTo(Runs.hash(runs.seed(1, new Trace(other::add))));
+        assertThat(Runs.hash(runs.seed(1, new Trace(one::add))))
+                .isNotEqualTo(Runs.hash(runs.seed(1, new Trace(other::add))));
         one.removeAll(other);
         assertThat(one.get(0)).contains("postgres", "show data_directory -> SHOW: data_directory=/");
     }

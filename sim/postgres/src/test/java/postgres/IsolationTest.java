@@ -81,11 +81,16 @@ class IsolationTest {
                 .setting("default_transaction_isolation", level)
                 .setting("deadlock_timeout", "10ms");
         Recorder history = new Recorder(sim.world()::now)
-                .treatAsFailedIf(e -> e instanceof SQLException failure && failure.getSQLState().startsWith("40"));
+                .treatAsFailedIf(e -> e instanceof SQLException failure
+                        && failure.getSQLState().startsWith("40"));
         sim.clients(4, client -> work(client, history));
-        sim.run(Faults.of(CRASH).plus(db.lostCommitResponse()).every(Duration.ofMillis(200)).lasting(Duration.ofMillis(30)));
+        sim.run(Faults.of(CRASH)
+                .plus(db.lostCommitResponse())
+                .every(Duration.ofMillis(200))
+                .lasting(Duration.ofMillis(30)));
         Isolation.assertHolds(guaranteed, history);
-        IsolationChecker.check(TransactionReader.of(history.history(), ObjectKind.LIST_APPEND), ConsistencyModel.SERIALIZABLE)
+        IsolationChecker.check(
+                        TransactionReader.of(history.history(), ObjectKind.LIST_APPEND), ConsistencyModel.SERIALIZABLE)
                 .occurrences()
                 .forEach(anomaly -> sim.sometimes(anomaly.phenomenon().title(), true));
     }
@@ -102,7 +107,12 @@ class IsolationTest {
             long firstElement = 10_000L * client.id() + 10L * number;
             boolean hasCommitted = history.transaction(client.id(), transaction -> {
                         for (int step = random.nextInt(2, 5); step > 0; step--) {
-                            step(transaction, connection, random.nextInt(KEYS), random.nextInt(5) < 2, firstElement + step);
+                            step(
+                                    transaction,
+                                    connection,
+                                    random.nextInt(KEYS),
+                                    random.nextInt(5) < 2,
+                                    firstElement + step);
                         }
                         connection.commit();
                     })
@@ -113,14 +123,18 @@ class IsolationTest {
         }
     }
 
-    private static void step(Transaction transaction, Connection connection, int key, boolean appends, long element) throws Exception {
+    private static void step(Transaction transaction, Connection connection, int key, boolean appends, long element)
+            throws Exception {
         if (appends) {
-            String upsert = "insert into list values (?, ?) on conflict (key) do update set elements = list.elements || ',' || excluded.elements";
+            String upsert =
+                    "insert into list values (?, ?) on conflict (key) do update set elements = list.elements || ',' || excluded.elements";
             transaction.append(key, element, () -> sql(connection, upsert, key, Long.toString(element)));
         } else {
             transaction.read(key, () -> {
                 String elements = sql(connection, "select elements from list where key = ?", key);
-                return elements == null ? List.<Long>of() : Stream.of(elements.split(",")).map(Long::valueOf).toList();
+                return elements == null
+                        ? List.<Long>of()
+                        : Stream.of(elements.split(",")).map(Long::valueOf).toList();
             });
         }
     }

@@ -61,6 +61,7 @@ class LibrariesTest {
                 .containsExactly("1 2026-01-01", "2 2026-01-01");
         assertThat(db.queryLong("select count(*) from payment")).isZero();
         db.execute("insert into payment (request) values ('not seen by the next seed')");
-        assertThat(sim.call(() -> sql(Jdbc.connect(), "select count(*) from payment"))).isEqualTo("1");
+        assertThat(sim.call(() -> sql(Jdbc.connect(), "select count(*) from payment")))
+                .isEqualTo("1");
     }
 }

@@ -54,8 +54,11 @@ final class MixedWorkload {
         Postgres db = Postgres.on(sim, "db", SCHEMA).setting("deadlock_timeout", "25ms");
         sim.clients(5, client -> new MixedWorkload(sim, client.id()).work(client));
         if (sim.seed() % 4 == 0) {
-            sim.run(Faults.of(CRASH, STOP, RESET, PAUSE).plus(db.lostCommitResponse())
-                    .during(Duration.ofMillis(500)).every(Duration.ofMillis(150)).lasting(Duration.ofMillis(50)));
+            sim.run(Faults.of(CRASH, STOP, RESET, PAUSE)
+                    .plus(db.lostCommitResponse())
+                    .during(Duration.ofMillis(500))
+                    .every(Duration.ofMillis(150))
+                    .lasting(Duration.ofMillis(50)));
         } else {
             sim.run();
         }
@@ -92,11 +95,16 @@ final class MixedWorkload {
             }
             case 1 -> {
                 String first = sql(connection, "select min(id) from job where owner is null");
-                String taken = sql(connection, "select id from job where owner is null order by id limit 1 for update skip locked");
+                String taken = sql(
+                        connection,
+                        "select id from job where owner is null order by id limit 1 for update skip locked");
                 sim.sometimes("skipped a locked row", !first.equals(taken));
                 sql(connection, "update job set owner = ? where id = " + taken + " returning token, added", id);
             }
-            case 2 -> timed("advisory lock wait", "select pg_advisory_xact_lock" + (row == 0 ? "" : "_shared") + "(7), nextval('job_id_seq')");
+            case 2 ->
+                timed(
+                        "advisory lock wait",
+                        "select pg_advisory_xact_lock" + (row == 0 ? "" : "_shared") + "(7), nextval('job_id_seq')");
             case 3, 4 -> {
                 sql(connection, "set transaction isolation level serializable");
                 sql(connection, "select sum(shifts) from doctor");
@@ -112,17 +120,25 @@ final class MixedWorkload {
                 update(row);
             }
             default -> {
-                sql(connection, "select now(), pg_sleep(0.003), clock_timestamp(), random(), gen_random_uuid(), pg_backend_pid(),"
-                        + " txid_current(), pg_current_wal_insert_lsn(), pg_postmaster_start_time()");
+                sql(
+                        connection,
+                        "select now(), pg_sleep(0.003), clock_timestamp(), random(), gen_random_uuid(), pg_backend_pid(),"
+                                + " txid_current(), pg_current_wal_insert_lsn(), pg_postmaster_start_time()");
                 sql(connection, "select pid, locktype, mode, granted from pg_locks");
-                sql(connection, "select pid, state, query_start, wait_event from pg_stat_activity where datname = 'app'");
+                sql(
+                        connection,
+                        "select pid, state, query_start, wait_event from pg_stat_activity where datname = 'app'");
                 sql(connection, "listen news; notify news, 'from " + id + "'");
             }
         }
     }
 
     private void update(int row) throws SQLException {
-        sql(connection, "update counter set value = (31 * value + ?) % 1000003 where id = ? returning value, xmin", id, row);
+        sql(
+                connection,
+                "update counter set value = (31 * value + ?) % 1000003 where id = ? returning value, xmin",
+                id,
+                row);
     }
 
     private void timed(String check, String statement) throws SQLException {

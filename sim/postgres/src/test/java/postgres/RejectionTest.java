@@ -34,7 +34,8 @@ class RejectionTest {
     void features_outside_the_simulation_are_rejected_by_name(String sql, String reason) {
         assertThat(outcome(sim -> {
                     Postgres db = Postgres.on(sim, "db");
-                    db.execute(sql.replace("@DATA@", db.queryColumn("show data_directory").get(0)));
+                    db.execute(sql.replace(
+                            "@DATA@", db.queryColumn("show data_directory").get(0)));
                 }))
                 .startsWith("Not simulated: PostgreSQL on db cannot run the statement \"" + sql.substring(0, 20))
                 .contains("because it " + reason + ", which is not simulated");
@@ -80,7 +81,8 @@ class RejectionTest {
                 System.clearProperty("sim.servers.timeout");
             }
         });
-        assertThat(outcome).startsWith("Server stuck: PostgreSQL on db did not finish the statement \"" + loop + "\" within 1 s");
+        assertThat(outcome)
+                .startsWith("Server stuck: PostgreSQL on db did not finish the statement \"" + loop + "\" within 1 s");
     }
 
     static final class BrokenMigration {

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 /** Plants the two classic bugs, and checks that they are found, shrunk and explained. */
 @NeedsPostgres
 class ReportsTest {
-    private static final Schema SCHEMA = Schema.resources("db/migration/V1__account.sql", "db/migration/V2__payment.sql");
+    private static final Schema SCHEMA =
+            Schema.resources("db/migration/V1__account.sql", "db/migration/V2__payment.sql");
 
     private static void deposits(Sim sim, String lock, long expected) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
@@ -64,7 +65,9 @@ class ReportsTest {
             }
         });
         sim.run(others.plus(db.lostCommitResponse()).during(Duration.ofSeconds(5)));
-        assertThat(db.queryColumn("select request from payment")).doesNotHaveDuplicates().hasSize(8);
+        assertThat(db.queryColumn("select request from payment"))
+                .doesNotHaveDuplicates()
+                .hasSize(8);
     }
 
     static void doubleCharge(Sim sim) {
@@ -89,16 +92,22 @@ class ReportsTest {
                 .anyMatch(line -> line.matches(" +[0-9.]+ s \\| select balance from account where id = 1 +\\|"))
                 .anyMatch(line -> line.matches(" +[0-9.]+ s \\| +\\| update account set balance = \\d+ where id = 1"))
                 .anyMatch(line -> line.matches(".*at Jdbc.java:\\d+, called from Bank.java:\\d+"));
-        assertThat(trace).anyMatch(line -> line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
+        assertThat(trace)
+                .anyMatch(line ->
+                        line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
         assertThat(trace).anyMatch(line -> line.endsWith("where id = 1\" waits (transactionid)"));
         assertThat(new Page("title", "", chronicle).html())
-                .contains("<table class=\"sides\">", "BEGIN; 1 row: balance=0 (receive from db:5432)", "called from Bank.java:");
+                .contains(
+                        "<table class=\"sides\">",
+                        "BEGIN; 1 row: balance=0 (receive from db:5432)",
+                        "called from Bank.java:");
     }
 
     @Test
     void updates_under_a_row_lock_are_not_called_lost() {
         Chronicle chronicle = new Chronicle();
-        assertThat(Runs.outcome(new Runs(ReportsTest.class, "otherFailure").seed(1, new Trace(chronicle)))).contains("100L");
+        assertThat(Runs.outcome(new Runs(ReportsTest.class, "otherFailure").seed(1, new Trace(chronicle))))
+                .contains("100L");
         assertThat(Causes.of(chronicle, true)).isEmpty();
     }
 
@@ -127,8 +136,10 @@ class ReportsTest {
     static void binaryValues(Sim sim) {
         Postgres.on(sim, "db");
         sim.call(() -> {
-            String sql = "select ?::numeric as n, 1.5::float8 as f, 7::int8 as i, date '2026-02-03' as d, 'it''s $1' as t, null as z";
-            PreparedStatement statement = Jdbc.connect(Jdbc.URL + "?user=app&prepareThreshold=-1").prepareStatement(sql);
+            String sql =
+                    "select ?::numeric as n, 1.5::float8 as f, 7::int8 as i, date '2026-02-03' as d, 'it''s $1' as t, null as z";
+            PreparedStatement statement =
+                    Jdbc.connect(Jdbc.URL + "?user=app&prepareThreshold=-1").prepareStatement(sql);
             for (int i = 0; i < 2; i++) {
                 statement.setBigDecimal(1, new BigDecimal("-12345.0670"));
                 statement.execute();
@@ -144,6 +155,7 @@ class ReportsTest {
         assertThat(trace)
                 .filteredOn(line -> line.contains("select -12345.0670::numeric as n"))
                 .hasSize(2)
-                .allMatch(line -> line.endsWith("-> 1 row: n=-12345.0670, f=1.5, i=7, d=2026-02-03, t=it's $1, z=NULL"));
+                .allMatch(
+                        line -> line.endsWith("-> 1 row: n=-12345.0670, f=1.5, i=7, d=2026-02-03, t=it's $1, z=NULL"));
     }
 }

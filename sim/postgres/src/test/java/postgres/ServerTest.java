@@ -45,7 +45,8 @@ class ServerTest {
                     .isCloseTo(System.currentTimeMillis(), within(50.0));
             String update = "update account set balance = 1";
             sql(holder, "set idle_in_transaction_session_timeout = '30s'; begin; " + update);
-            assertThat(timed(() -> state(waiter, "set lock_timeout = '3s'; " + update))).isEqualTo("55P03 after 3 s");
+            assertThat(timed(() -> state(waiter, "set lock_timeout = '3s'; " + update)))
+                    .isEqualTo("55P03 after 3 s");
             sql(waiter, "set statement_timeout = '4s'");
             assertThat(timed(() -> state(waiter, update))).isEqualTo("57014 after 4 s");
             sql(waiter, "reset all");
@@ -90,7 +91,8 @@ class ServerTest {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
         sim.call(() -> {
             Connection connection = connect();
-            assertThat(sql(connection, "select repeat(?, 2)", "x".repeat(500_000))).hasSize(1_000_000);
+            assertThat(sql(connection, "select repeat(?, 2)", "x".repeat(500_000)))
+                    .hasSize(1_000_000);
             PGConnection extended = connection.unwrap(PGConnection.class);
             extended.getCopyAPI().copyIn("copy account from stdin", new StringReader("3\t30\n4\t40\n"));
             StringWriter copy = new StringWriter();
@@ -108,7 +110,8 @@ class ServerTest {
             }
             return sql(connect("jdbc:postgresql://db/other?user=app"), "select pg_current_wal_insert_lsn()");
         });
-        assertThat(db.query("select id, null from account where balance = 40")).containsExactly(Arrays.asList("4", null));
+        assertThat(db.query("select id, null from account where balance = 40"))
+                .containsExactly(Arrays.asList("4", null));
     }
 
     @SimTest(seeds = 1)
@@ -142,9 +145,11 @@ class ServerTest {
     void mistakes_of_the_test_are_explained(Sim sim) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
         assertThatThrownBy(() -> db.setting("autovacuum", "on")).hasMessageContaining("autovacuum must remain 'off'");
-        assertThatThrownBy(() -> Schema.resources("missing.sql")).hasMessageContaining("missing.sql is not on the class path");
+        assertThatThrownBy(() -> Schema.resources("missing.sql"))
+                .hasMessageContaining("missing.sql is not on the class path");
         assertThatThrownBy(() -> db.query("select * from nothing"))
-                .hasMessage("PostgreSQL on db cannot run the statement \"select * from nothing\": ERROR 42P01: relation \"nothing\" does not exist");
+                .hasMessage(
+                        "PostgreSQL on db cannot run the statement \"select * from nothing\": ERROR 42P01: relation \"nothing\" does not exist");
         assertThatThrownBy(() -> db.queryLong("select id from account")).hasMessageContaining("returned [[1], [2]]");
         assertThatThrownBy(() -> db.setting("work_mem", "1MB")).hasMessageContaining("has already started");
         sim.client("holder", () -> {
@@ -160,17 +165,23 @@ class ServerTest {
 
     @SimTest(seeds = 1)
     void mistakes_of_a_client_get_the_errors_of_postgresql(Sim sim) {
-        Postgres.on(sim, "db", Schema.sql("create table secret (id int); create role reader login")).setting("max_connections", "5");
+        Postgres.on(sim, "db", Schema.sql("create table secret (id int); create role reader login"))
+                .setting("max_connections", "5");
         sim.call(() -> {
             try (Socket socket = new Socket("db", 5432)) {
                 socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
                 assertThat(socket.getInputStream().read()).isEqualTo(-1);
             }
-            assertThatThrownBy(() -> connect(Jdbc.URL + "?user=app&sslmode=require")).hasMessageContaining("does not support SSL");
-            assertThatThrownBy(() -> connect("jdbc:postgresql://db/none?user=app")).hasMessageContaining("\"none\" does not exist");
+            assertThatThrownBy(() -> connect(Jdbc.URL + "?user=app&sslmode=require"))
+                    .hasMessageContaining("does not support SSL");
+            assertThatThrownBy(() -> connect("jdbc:postgresql://db/none?user=app"))
+                    .hasMessageContaining("\"none\" does not exist");
             Connection reader = connect(Jdbc.URL + "?user=reader");
             assertThat(state(reader, "select * from secret")).isEqualTo("42501");
-            sql(connect(), "select pg_terminate_backend(?)", reader.unwrap(PGConnection.class).getBackendPID());
+            sql(
+                    connect(),
+                    "select pg_terminate_backend(?)",
+                    reader.unwrap(PGConnection.class).getBackendPID());
             assertThat(state(reader, "select 1")).isEqualTo("57P01");
             for (int i = 0; i < 4; i++) {
                 connect();

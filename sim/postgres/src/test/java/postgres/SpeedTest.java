@@ -40,7 +40,8 @@ class SpeedTest {
         long[] millis = new long[WARM_UP + MEASURED];
         for (int seed = 0; seed < millis.length; seed++) {
             long start = System.nanoTime();
-            assertThat(Runs.outcome(new Runs(SpeedTest.class, "statements").seed(seed, new Trace()))).isEqualTo("passed");
+            assertThat(Runs.outcome(new Runs(SpeedTest.class, "statements").seed(seed, new Trace())))
+                    .isEqualTo("passed");
             millis[seed] = (System.nanoTime() - start) / 1_000_000;
         }
         long median = Arrays.stream(millis).skip(WARM_UP).sorted().toArray()[MEASURED / 2];

@@ -55,7 +55,8 @@ public final class NativeCode {
     public static Optional<Path> findProgram(String... names) {
         String[] folders = Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1);
         return Stream.of(names)
-                .flatMap(name -> Stream.of(folders).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, name)))
+                .flatMap(name ->
+                        Stream.of(folders).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, name)))
                 .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
                 .findFirst();
     }
@@ -106,16 +107,21 @@ public final class NativeCode {
         // Another JVM may compile the same file at the same time.
         Path partial = result.resolveSibling(
                 result.getFileName() + "." + ProcessHandle.current().pid());
-        List<String> command = new ArrayList<>(List.of(compiler.toString(), "-O1", "-o", partial.toString(), "-xc", "-"));
+        List<String> command =
+                new ArrayList<>(List.of(compiler.toString(), "-O1", "-o", partial.toString(), "-xc", "-"));
         command.addAll(options);
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             try (OutputStream in = process.getOutputStream()) {
                 in.write(source);
             }
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
             if (ServerProcess.exitStatus(process, new Watchdog(() -> compiler + " did not finish")) != 0) {
-                String error = output.lines().filter(line -> line.contains("error")).findFirst().orElse(output.strip());
+                String error = output.lines()
+                        .filter(line -> line.contains("error"))
+                        .findFirst()
+                        .orElse(output.strip());
                 throw new ServerException(
                         Reason.UNAVAILABLE,
                         compiler + " cannot compile Ariadne's " + sourceName + " (" + error

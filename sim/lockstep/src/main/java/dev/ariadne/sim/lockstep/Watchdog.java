@@ -38,8 +38,10 @@ public final class Watchdog {
         } else if (remaining <= 0) {
             throw new ServerException(
                     ServerException.Reason.STUCK,
-                    task.get() + " within " + seconds + " s of real time. The server's clock stands still while it computes, so"
-                            + " its own timeouts cannot end a loop. If it only needs more time, raise -D" + PROPERTY + ".");
+                    task.get() + " within " + seconds
+                            + " s of real time. The server's clock stands still while it computes, so"
+                            + " its own timeouts cannot end a loop. If it only needs more time, raise -D" + PROPERTY
+                            + ".");
         }
         return remaining;
     }

@@ -109,7 +109,8 @@ final class Backend {
     /** Runs the process until it waits or exits, and reports the process ID of each backend that it signals. */
     void takeTurn(ServerClock clock, IntConsumer onSignal) throws IOException {
         int length = input.size();
-        ByteBuffer turn = longs(length, clock.monotonicMicros(), clock.epochMicros(), signal, hasHungUp ? 1 : 0, length);
+        ByteBuffer turn =
+                longs(length, clock.monotonicMicros(), clock.epochMicros(), signal, hasHungUp ? 1 : 0, length);
         turn.put(input.toByteArray()).flip();
         input.reset();
         signal = 0;
@@ -171,7 +172,8 @@ final class Backend {
     }
 
     private static ByteBuffer longs(int spareBytes, long... values) {
-        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * values.length + spareBytes).order(ByteOrder.nativeOrder());
+        ByteBuffer buffer =
+                ByteBuffer.allocate(Long.BYTES * values.length + spareBytes).order(ByteOrder.nativeOrder());
         for (long value : values) {
             buffer.putLong(value);
         }

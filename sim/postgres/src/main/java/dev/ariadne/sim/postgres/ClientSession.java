@@ -100,7 +100,10 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
         conversation.response(data, data.length);
         client.send(data, () -> reported.stream().map(Object::toString).collect(Collectors.joining("; ")));
         reported.clear();
-        if (hasCommittedWrites && backend != null && client.isOpen() && server.lostCommitResponse().strikes()) {
+        if (hasCommittedWrites
+                && backend != null
+                && client.isOpen()
+                && server.lostCommitResponse().strikes()) {
             client.reset();
             backend.hangUp();
         }

@@ -52,7 +52,8 @@ final class Cluster implements Closeable {
 
     private static Map<String, String> environment(long epochMicros) throws IOException {
         Map<String, String> environment = new TreeMap<>();
-        environment.put("LD_PRELOAD", NativeCode.library(Cluster.class, "gate.c").toString());
+        environment.put(
+                "LD_PRELOAD", NativeCode.library(Cluster.class, "gate.c").toString());
         environment.put("ARIADNE_EPOCH_MICROS", Long.toString(epochMicros));
         environment.put("TZ", "UTC");
         return environment;

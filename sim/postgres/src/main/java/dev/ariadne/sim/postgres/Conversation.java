@@ -45,7 +45,8 @@ final class Conversation {
     }
 
     /** A request without a response yet. The type is that of its message: Query, Execute, Describe or Sync. */
-    private record Request(char type, Portal portal, @Nullable Statement statement) {}
+    private record Request(
+            char type, Portal portal, @Nullable Statement statement) {}
 
     private static final Portal UNKNOWN = Portal.of(new Prepared("(unknown)", List.of()));
 
@@ -72,7 +73,11 @@ final class Conversation {
     /** Returns the statement that the server is working on, or null. */
     @Nullable
     Statement current() {
-        return pending.stream().map(Request::statement).filter(Objects::nonNull).findFirst().orElse(null);
+        return pending.stream()
+                .map(Request::statement)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the secret with which the client can cancel a statement. */
@@ -150,7 +155,8 @@ final class Conversation {
     }
 
     private void execute(Message message, Portal portal) {
-        Statement statement = new Statement(portal.prepared.sql, portal.parameters, message.position, clock.getAsLong());
+        Statement statement =
+                new Statement(portal.prepared.sql, portal.parameters, message.position, clock.getAsLong());
         pending.add(new Request(message.type, portal, statement));
         listener.sent(statement);
     }

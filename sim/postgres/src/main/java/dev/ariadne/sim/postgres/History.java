@@ -56,7 +56,8 @@ final class History {
         Map<String, Set<String>> callers = new HashMap<>();
         sends.values().stream()
                 .map(Activity::origin)
-                .forEach(origin -> callers.computeIfAbsent(origin.line(), any -> new HashSet<>()).add(caller(origin)));
+                .forEach(origin -> callers.computeIfAbsent(origin.line(), any -> new HashSet<>())
+                        .add(caller(origin)));
 
         List<Transaction> transactions = new ArrayList<>();
         for (Ended next : committed) {
@@ -69,12 +70,15 @@ final class History {
                 String line = origin.line() + (isShared ? caller(origin) : "");
                 steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), send, line));
             }
-            transactions.add(new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
+            transactions.add(
+                    new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
         }
         return transactions;
     }
 
     private static String caller(Origin origin) {
-        return origin.frames().size() < 2 ? "" : ", called from " + Origin.line(origin.frames().get(1));
+        return origin.frames().size() < 2
+                ? ""
+                : ", called from " + Origin.line(origin.frames().get(1));
     }
 }

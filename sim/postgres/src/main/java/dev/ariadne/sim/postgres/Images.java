@@ -101,7 +101,8 @@ final class Images {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(migration.classes());
         try {
-            Violation violation = Sim.play(sim -> result.add(migrate(sim, empty, migration)), 0, Budget.USUAL, new Trace())
+            Violation violation = Sim.play(
+                            sim -> result.add(migrate(sim, empty, migration)), 0, Budget.USUAL, new Trace())
                     .violation();
             if (violation != null) {
                 throw failure(violation.detail());
@@ -122,8 +123,12 @@ final class Images {
             String outcome = program.isUp()
                     ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
                     : " exited with status " + program.exitStatus().orElseThrow() + ".";
-            List<String> lines = program.log().lines().filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*")).toList();
-            throw sim.fail(migration.mainClass() + outcome
+            List<String> lines = program.log()
+                    .lines()
+                    .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
+                    .toList();
+            throw sim.fail(migration.mainClass()
+                    + outcome
                     + lines.stream()
                             .skip(Math.max(0, lines.size() - LOG_LINES))
                             .map(line -> "\n  " + line)

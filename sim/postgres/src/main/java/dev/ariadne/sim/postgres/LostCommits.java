@@ -51,8 +51,8 @@ final class LostCommits implements CauseFinder {
         Map<Object, List<Activity>> activities = new IdentityHashMap<>();
         List<Cause> causes = new ArrayList<>();
         for (Transaction lost : writers) {
-            List<Activity> ofClient =
-                    activities.computeIfAbsent(lost.client(), any -> lost.client().clientActivities(chronicle));
+            List<Activity> ofClient = activities.computeIfAbsent(
+                    lost.client(), any -> lost.client().clientActivities(chronicle));
             Outcome outcome = outcome(lost, ofClient, chronicle);
             if (outcome != null) {
                 Transaction retry = retryOf(lost, writers);
@@ -78,13 +78,12 @@ final class LostCommits implements CauseFinder {
             return null;
         }
         for (Activity next : ofClient) {
-            String text =
-                    switch (next.kind()) {
-                        case DISCONNECT -> "got \"" + next.text() + "\"";
-                        case TIMEOUT -> "timed out";
-                        case CLOSE -> "closed the connection";
-                        default -> "";
-                    };
+            String text = switch (next.kind()) {
+                case DISCONNECT -> "got \"" + next.text() + "\"";
+                case TIMEOUT -> "timed out";
+                case CLOSE -> "closed the connection";
+                default -> "";
+            };
             if (next.number() > request.number() && !text.isEmpty()) {
                 return new Outcome(next.time(), text, next);
             }
@@ -117,8 +116,9 @@ final class LostCommits implements CauseFinder {
             }
         }
         for (String value : values) {
-            List<Transaction> sharing =
-                    similar.stream().filter(other -> values(other).contains(value)).toList();
+            List<Transaction> sharing = similar.stream()
+                    .filter(other -> values(other).contains(value))
+                    .toList();
             if (sharing.size() == 1 && later.contains(sharing.get(0)) && similar.size() > 1) {
                 return sharing.get(0);
             }
@@ -128,7 +128,9 @@ final class LostCommits implements CauseFinder {
 
     /** Returns the writes without their values. */
     private static List<String> shape(Transaction transaction) {
-        return tokens(transaction).map(token -> token.isLiteral() ? "?" : token.text()).toList();
+        return tokens(transaction)
+                .map(token -> token.isLiteral() ? "?" : token.text())
+                .toList();
     }
 
     /** Returns the values in the writes, each with its position, as in {@code 3=order-17}. */
@@ -137,7 +139,9 @@ final class LostCommits implements CauseFinder {
         for (Step step : transaction.writes()) {
             step.statement().parameters.forEach(value -> values.add(values.size() + "=" + value.text()));
         }
-        tokens(transaction).filter(SqlToken::isLiteral).forEach(token -> values.add(values.size() + "=" + token.value()));
+        tokens(transaction)
+                .filter(SqlToken::isLiteral)
+                .forEach(token -> values.add(values.size() + "=" + token.value()));
         return values;
     }
 
@@ -148,13 +152,16 @@ final class LostCommits implements CauseFinder {
     private static boolean quotes(String failure, String positionAndValue) {
         String value = positionAndValue.substring(positionAndValue.indexOf('=') + 1);
         return value.length() >= 3
-                && Pattern.compile("(?<![\\w-])" + Pattern.quote(value) + "(?![\\w-])").matcher(failure).find();
+                && Pattern.compile("(?<![\\w-])" + Pattern.quote(value) + "(?![\\w-])")
+                        .matcher(failure)
+                        .find();
     }
 
     private Cause explain(String database, Transaction lost, Outcome outcome, @Nullable Transaction retry, int score) {
         long committedAt = lost.last().statement().completedAt;
         List<Step> left = lost.shown(step -> step.statement().hasWritten());
-        List<Step> right = retry == null ? List.of() : retry.shown(step -> step.statement().hasWritten());
+        List<Step> right =
+                retry == null ? List.of() : retry.shown(step -> step.statement().hasWritten());
         List<String> details = new ArrayList<>();
         details.add(lost.machine() + " committed" + lost.last().at() + ", but " + outcome.text
                 + " before the response arrived, so it could not know that the commit had succeeded.");
@@ -167,7 +174,10 @@ final class LostCommits implements CauseFinder {
             details.add("To make a retry safe, write a unique key of the request in the same transaction.");
             List<SideBySide.Step> rows = new ArrayList<>(Transaction.interleave(left, right));
             rows.add(new SideBySide.Step(
-                    Math.max(committedAt, outcome.time), true, "The response is lost: " + lost.machine() + " " + outcome.text, ""));
+                    Math.max(committedAt, outcome.time),
+                    true,
+                    "The response is lost: " + lost.machine() + " " + outcome.text,
+                    ""));
             rows.sort(Comparator.comparingLong(SideBySide.Step::time));
             table = new SideBySide("First attempt: " + lost.actor(), "Retry: " + retry.actor(), rows);
         }

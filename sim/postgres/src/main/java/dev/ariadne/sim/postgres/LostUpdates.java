@@ -60,7 +60,8 @@ final class LostUpdates implements CauseFinder {
         if (write.rows.overwritten().isEmpty() || write.rows.key().isEmpty()) {
             return null;
         }
-        List<Access> sameRow = earlier.stream().filter(other -> isSameRow(other, write)).toList();
+        List<Access> sameRow =
+                earlier.stream().filter(other -> isSameRow(other, write)).toList();
         Access read = sameRow.stream()
                 .filter(other -> isSameClient(other, write))
                 .reduce((first, second) -> second)
@@ -77,7 +78,12 @@ final class LostUpdates implements CauseFinder {
             for (String column : victim.rows.assigned()) {
                 int index = read.step.statement().columns.indexOf(column);
                 List<List<Value>> rows = read.step.statement().rows;
-                boolean isUnchanged = index >= 0 && rows.size() == 1 && rows.get(0).get(index).text().equals(victim.rows.overwritten().get(column));
+                boolean isUnchanged = index >= 0
+                        && rows.size() == 1
+                        && rows.get(0)
+                                .get(index)
+                                .text()
+                                .equals(victim.rows.overwritten().get(column));
                 if (write.rows.overwritten().containsKey(column) && index >= 0 && !isUnchanged) {
                     return new Loss(read, victim, write, column);
                 }
@@ -89,7 +95,8 @@ final class LostUpdates implements CauseFinder {
     /** A client can read and write in two transactions, and a pool can give it two connections. */
     private static boolean isSameClient(Access one, Access other) {
         return one.transaction.equals(other.transaction)
-                || (one.transaction.client().machine() == other.transaction.client().machine()
+                || (one.transaction.client().machine()
+                                == other.transaction.client().machine()
                         && one.step.thread().equals(other.step.thread()));
     }
 
@@ -110,7 +117,8 @@ final class LostUpdates implements CauseFinder {
     private static boolean hasKey(List<String> columns, List<Value> row, Map<String, String> key) {
         return key.entrySet().stream()
                 .allMatch(part -> IntStream.range(0, Math.min(columns.size(), row.size()))
-                        .anyMatch(i -> columns.get(i).equals(part.getKey()) && row.get(i).text().equals(part.getValue())));
+                        .anyMatch(i -> columns.get(i).equals(part.getKey())
+                                && row.get(i).text().equals(part.getValue())));
     }
 
     private static Cause explain(Loss loss, int count) {
@@ -130,7 +138,8 @@ final class LostUpdates implements CauseFinder {
         details.add("A read the row" + loss.read.step.at() + ".");
         details.add("B updated it" + loss.victim.step.at() + ", and committed.");
         details.add("A overwrote it" + loss.write.step.at() + ".");
-        details.add("To prevent this, read with FOR UPDATE, check a version column, or compute the value in the UPDATE.");
+        details.add(
+                "To prevent this, read with FOR UPDATE, check a version column, or compute the value in the UPDATE.");
         if (count > 1) {
             details.add("This is the first of " + count + " lost updates in the run.");
         }
@@ -143,7 +152,8 @@ final class LostUpdates implements CauseFinder {
                 details,
                 Transaction.sends(left, right),
                 SCORE,
-                new SideBySide("A: " + overwriter.actor(), "B: " + victim.actor(), Transaction.interleave(left, right)));
+                new SideBySide(
+                        "A: " + overwriter.actor(), "B: " + victim.actor(), Transaction.interleave(left, right)));
     }
 
     private static boolean isOfTable(Step step, Access write) {

@@ -52,7 +52,8 @@ final class MessageStream {
             return null;
         }
         int length = unread.getInt(unread.position() + typeBytes);
-        isMalformed = expectsStartup ? length < 8 || length > STARTUP_BYTES_MAX : length < 4 || length > MESSAGE_BYTES_MAX;
+        isMalformed =
+                expectsStartup ? length < 8 || length > STARTUP_BYTES_MAX : length < 4 || length > MESSAGE_BYTES_MAX;
         if (isMalformed || unread.remaining() < typeBytes + length) {
             return null;
         }

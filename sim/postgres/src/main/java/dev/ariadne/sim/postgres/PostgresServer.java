@@ -57,7 +57,8 @@ final class PostgresServer implements RealServer {
         if (bridge.sim().supervisor().process(bridge.machine().id()).disk().wipes() > 0) {
             throw new ServerException(
                     ServerException.Reason.NOT_SIMULATED,
-                    "The fault WIPE hit " + name() + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
+                    "The fault WIPE hit " + name()
+                            + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
         }
         if (cluster == null) {
             cluster = image.copy();

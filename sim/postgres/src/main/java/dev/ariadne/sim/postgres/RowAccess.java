@@ -22,7 +22,8 @@ record RowAccess(
         Map<String, String> key,
         Set<String> assigned,
         Map<String, String> overwritten) {
-    private static final Set<String> AFTER_WHERE = Set.of("returning", "order", "group", "limit", "offset", "fetch", "for");
+    private static final Set<String> AFTER_WHERE =
+            Set.of("returning", "order", "group", "limit", "offset", "fetch", "for");
 
     /** Returns null for other statements. */
     static @Nullable RowAccess of(Statement statement) {
@@ -52,7 +53,11 @@ record RowAccess(
         for (int i = 0; i < tokens.size(); i++) {
             boolean isQualifier = i + 1 < tokens.size() && tokens.get(i + 1).is(".");
             boolean isType = i > 0 && tokens.get(i - 1).is("::");
-            if (!isQualifier && !isType && !tokens.get(i).is(".") && !tokens.get(i).is("::") && !tokens.get(i).is(";")) {
+            if (!isQualifier
+                    && !isType
+                    && !tokens.get(i).is(".")
+                    && !tokens.get(i).is("::")
+                    && !tokens.get(i).is(";")) {
                 kept.add(tokens.get(i));
             }
         }
@@ -85,7 +90,9 @@ record RowAccess(
         Map<String, String> values = new TreeMap<>();
         for (List<SqlToken> part : parts) {
             boolean isNegative = part.size() == 4 && part.get(2).is("-");
-            if ((part.size() != 3 && !isNegative) || part.get(0).name().isEmpty() || !part.get(1).is("=")) {
+            if ((part.size() != 3 && !isNegative)
+                    || part.get(0).name().isEmpty()
+                    || !part.get(1).is("=")) {
                 continue;
             }
             SqlToken value = part.get(part.size() - 1);
@@ -94,7 +101,9 @@ record RowAccess(
             if (value.isLiteral() || value.is("true") || value.is("false") || value.is("null")) {
                 values.put(part.get(0).name(), sign + value.value());
             } else if (index >= 0 && index < statement.parameters.size()) {
-                values.put(part.get(0).name(), sign + statement.parameters.get(index).text());
+                values.put(
+                        part.get(0).name(),
+                        sign + statement.parameters.get(index).text());
             }
         }
         return values;

@@ -79,7 +79,8 @@ final class Settings {
     }
 
     private int keepAliveOption(String name, int systemDefault) {
-        int value = Integer.parseInt(values.getOrDefault("tcp_keepalives_" + name, "0").replace("s", ""));
+        int value = Integer.parseInt(
+                values.getOrDefault("tcp_keepalives_" + name, "0").replace("s", ""));
         return value == 0 ? systemDefault : value;
     }
 

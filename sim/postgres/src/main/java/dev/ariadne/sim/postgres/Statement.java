@@ -13,8 +13,10 @@ final class Statement {
     private static final int ROWS_SHOWN = 3;
     private static final int TEXT_MAX = 400;
     private static final int VALUE_MAX = 60;
-    private static final Pattern WRITE_TAG = Pattern.compile("(INSERT \\d+|UPDATE|DELETE|MERGE|COPY) [1-9]\\d*|CALL|DO");
-    private static final Pattern WRITE_IN_WITH = Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
+    private static final Pattern WRITE_TAG =
+            Pattern.compile("(INSERT \\d+|UPDATE|DELETE|MERGE|COPY) [1-9]\\d*|CALL|DO");
+    private static final Pattern WRITE_IN_WITH =
+            Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
     /** The text with placeholders. */
     final String sql;
@@ -77,7 +79,10 @@ final class Statement {
         for (SqlToken token : SqlToken.split(sql)) {
             int index = token.parameter() - 1;
             text.append(token.start() > end && end > 0 ? " " : "");
-            text.append(index >= 0 && index < parameters.size() ? clip(parameters.get(index).literal(), VALUE_MAX) : token.text());
+            text.append(
+                    index >= 0 && index < parameters.size()
+                            ? clip(parameters.get(index).literal(), VALUE_MAX)
+                            : token.text());
             end = token.end();
         }
         return clip(text.toString(), TEXT_MAX);
@@ -98,7 +103,8 @@ final class Statement {
 
     private String describe(List<Value> row) {
         return IntStream.range(0, row.size())
-                .mapToObj(i -> (i < columns.size() ? columns.get(i) + "=" : "") + clip(row.get(i).text(), VALUE_MAX))
+                .mapToObj(i -> (i < columns.size() ? columns.get(i) + "=" : "")
+                        + clip(row.get(i).text(), VALUE_MAX))
                 .collect(Collectors.joining(", "));
     }
 

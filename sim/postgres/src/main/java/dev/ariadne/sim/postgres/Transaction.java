@@ -57,7 +57,9 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
     /** Returns the steps of a short transaction without its plain BEGIN, or else the key steps and the commit. */
     List<Step> shown(Predicate<Step> isKey) {
         return steps.size() <= STEPS_SHOWN_MAX
-                ? steps.stream().filter(step -> !step.statement.sql.equalsIgnoreCase("begin")).toList()
+                ? steps.stream()
+                        .filter(step -> !step.statement.sql.equalsIgnoreCase("begin"))
+                        .toList()
                 : Stream.concat(steps.stream().filter(isKey).limit(STEPS_SHOWN_MAX - 1), Stream.of(last()))
                         .distinct()
                         .toList();

@@ -60,7 +60,9 @@ record Value(int type, boolean isBinary, byte @Nullable [] bytes) {
     String literal() {
         String text = text();
         boolean isString = type == TEXT || type == VARCHAR || type == BPCHAR;
-        return bytes == null || (!isString && text.matches("-?\\d+(\\.\\d+)?")) ? text : "'" + text.replace("'", "''") + "'";
+        return bytes == null || (!isString && text.matches("-?\\d+(\\.\\d+)?"))
+                ? text
+                : "'" + text.replace("'", "''") + "'";
     }
 
     private String decode(ByteBuffer data) {

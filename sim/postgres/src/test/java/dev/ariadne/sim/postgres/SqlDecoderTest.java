@@ -21,7 +21,8 @@ class SqlDecoderTest {
             "E\0\0\0\0\0",
             "S");
 
-    private static final byte[] RESPONSES = messages("1", "2", "D\0\1\0\0\0\4it's", "CSELECT 1\0", "1", "2", "CCOMMIT\0", "ZI");
+    private static final byte[] RESPONSES =
+            messages("1", "2", "D\0\1\0\0\0\4it's", "CSELECT 1\0", "1", "2", "CCOMMIT\0", "ZI");
 
     /** Encodes messages whose first character is their type. */
     private static byte[] messages(String... texts) {

@@ -14,7 +14,12 @@ import org.junit.jupiter.api.Test;
 class SqlTextTest {
     private static RowAccess access(String sql, String... parameters) {
         return RowAccess.of(new Statement(
-                sql, Stream.of(parameters).map(text -> new Value(0, false, text.getBytes(UTF_8))).toList(), 0, 0));
+                sql,
+                Stream.of(parameters)
+                        .map(text -> new Value(0, false, text.getBytes(UTF_8)))
+                        .toList(),
+                0,
+                0));
     }
 
     @Test
@@ -39,14 +44,16 @@ class SqlTextTest {
 
     @Test
     void alternatives_name_no_row() {
-        assertThat(access("update t set a = 1 where id = 1 and b = 2 or c = 3").key()).isEmpty();
+        assertThat(access("update t set a = 1 where id = 1 and b = 2 or c = 3").key())
+                .isEmpty();
     }
 
     @Test
     void only_real_uses_of_a_feature_are_rejected() {
-        assertThatCode(() -> Unsupported.check(
-                        "db",
-                        "select 'pg_read_file(', $x$ pg_stat_io $x$, copy, extract(day from '1 day'::interval) /* lo_import( */"))
+        assertThatCode(
+                        () -> Unsupported.check(
+                                "db",
+                                "select 'pg_read_file(', $x$ pg_stat_io $x$, copy, extract(day from '1 day'::interval) /* lo_import( */"))
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> Unsupported.check("db", "select 1; COPY t FROM 'data.csv'"))
                 .hasMessageContaining("accesses a real file");
