@@ -94,6 +94,7 @@ class BridgeTest {
         return new Bridge<>(sim, "echo", "echo", PORT, Echo::new);
     }
 
+    @SuppressWarnings("AddressSelection") // a machine has one address
     private static String exchange(String request) throws IOException {
         try (Socket socket = new Socket("echo", PORT)) {
             socket.getOutputStream().write(request.getBytes(UTF_8));

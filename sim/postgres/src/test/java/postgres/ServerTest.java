@@ -42,7 +42,7 @@ class ServerTest {
             Connection waiter = connect();
             assertThat(timed(() -> state(holder, "select pg_sleep(20)"))).isEqualTo("ok after 20 s");
             assertThat(Double.parseDouble(sql(holder, "select 1000 * extract(epoch from now())")))
-                    .isCloseTo(System.currentTimeMillis(), within(50.0));
+                    .isCloseTo((double) System.currentTimeMillis(), within(50.0));
             String update = "update account set balance = 1";
             sql(holder, "set idle_in_transaction_session_timeout = '30s'; begin; " + update);
             assertThat(timed(() -> state(waiter, "set lock_timeout = '3s'; " + update)))
@@ -164,6 +164,7 @@ class ServerTest {
     }
 
     @SimTest(seeds = 1)
+    @SuppressWarnings("AddressSelection") // a machine has one address
     void mistakes_of_a_client_get_the_errors_of_postgresql(Sim sim) {
         Postgres.on(sim, "db", Schema.sql("create table secret (id int); create role reader login"))
                 .setting("max_connections", "5");

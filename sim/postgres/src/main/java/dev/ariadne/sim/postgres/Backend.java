@@ -124,11 +124,12 @@ final class Backend {
         String earlierEvent = waitEvent;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         for (boolean isRunning = true; isRunning; ) {
-            ByteBuffer header = read(8, watchdog);
+            ByteBuffer header = ByteBuffer.wrap(read(8, watchdog)).order(ByteOrder.nativeOrder());
             int type = header.getInt();
-            ByteBuffer payload = read(header.getInt(), watchdog);
+            byte[] bytes = read(header.getInt(), watchdog);
+            ByteBuffer payload = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
             switch (type) {
-                case 'O' -> output.writeBytes(payload.array());
+                case 'O' -> output.writeBytes(bytes);
                 case 'S' -> onSignal.accept(payload.getInt());
                 case 'W' -> {
                     deadline = payload.getLong();
@@ -159,12 +160,12 @@ final class Backend {
         }
     }
 
-    private ByteBuffer read(int length, Watchdog watchdog) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
-        if (!channel.read(buffer, watchdog)) {
+    private byte[] read(int length, Watchdog watchdog) throws IOException {
+        byte[] bytes = new byte[length];
+        if (!channel.read(ByteBuffer.wrap(bytes), watchdog)) {
             throw cluster.postmaster().failure("crashed during " + owner.task());
         }
-        return buffer.flip();
+        return bytes;
     }
 
     private ServerException rejection(String reason) {

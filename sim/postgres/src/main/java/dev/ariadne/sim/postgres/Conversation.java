@@ -191,7 +191,7 @@ final class Conversation {
             case 'E' -> fail(message.readError());
             case 'Z' -> ready(message);
             case 't', 'T', 'n' -> {
-                if (request != null && request.portal != UNKNOWN) {
+                if (request != null && !request.portal.equals(UNKNOWN)) {
                     describe(message, request.portal.prepared);
                 }
                 if (request != null && request.type == 'D' && message.type != 't') {

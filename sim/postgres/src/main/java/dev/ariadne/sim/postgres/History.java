@@ -7,7 +7,6 @@ import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +18,7 @@ final class History {
     private final boolean isOn;
 
     /** Numbers the statements in the order of their completion, which simulated time does not always tell. */
-    private final Map<Statement, Integer> order = new IdentityHashMap<>();
+    private final Map<Statement, Integer> order = new HashMap<>();
 
     private final List<Ended> ended = new ArrayList<>();
 
@@ -42,8 +41,8 @@ final class History {
     /** Returns the committed transactions in the order of their commits, with the source line of each statement. */
     List<Transaction> committed(Chronicle chronicle) {
         List<Ended> committed = ended.stream().filter(Ended::isCommitted).toList();
-        Map<ClientConnection, ClientConnection.Sends> connections = new IdentityHashMap<>();
-        Map<Statement, Activity> sends = new IdentityHashMap<>();
+        Map<ClientConnection, ClientConnection.Sends> connections = new HashMap<>();
+        Map<Statement, Activity> sends = new HashMap<>();
         for (Ended next : committed) {
             ClientConnection.Sends all = connections.computeIfAbsent(next.client, client -> client.sends(chronicle));
             for (Statement statement : next.statements) {

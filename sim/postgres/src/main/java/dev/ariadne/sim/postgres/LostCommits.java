@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.postgres.Transaction.Step;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.CauseFinder;
@@ -9,7 +10,7 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ final class LostCommits implements CauseFinder {
                 .filter(transaction -> !transaction.writes().isEmpty())
                 .toList();
         String failure = chronicle.violation().map(Event::text).orElse("");
-        Map<Object, List<Activity>> activities = new IdentityHashMap<>();
+        Map<ClientConnection, List<Activity>> activities = new HashMap<>();
         List<Cause> causes = new ArrayList<>();
         for (Transaction lost : writers) {
             List<Activity> ofClient = activities.computeIfAbsent(

@@ -121,7 +121,7 @@ final class Message {
     /** Reads the parameters of a startup message. */
     Map<String, String> readParameters() {
         Map<String, String> parameters = new TreeMap<>();
-        for (String name; !(name = readString()).isEmpty(); ) {
+        for (String name = readString(); !name.isEmpty(); name = readString()) {
             parameters.put(name, readString());
         }
         return parameters;

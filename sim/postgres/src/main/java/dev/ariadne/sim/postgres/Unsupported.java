@@ -35,7 +35,7 @@ final class Unsupported {
         for (int i = 0; i < tokens.size(); i++) {
             SqlToken token = tokens.get(i);
             SqlToken next = tokens.get(Math.min(i + 1, tokens.size() - 1));
-            isCopy = i == 0 || tokens.get(i - 1).is(";") ? token.is("copy") : isCopy;
+            isCopy = (i == 0 || tokens.get(i - 1).is(";")) ? token.is("copy") : isCopy;
             String reason = null;
             if (FILE_FUNCTIONS.contains(token.name()) && next.is("(")) {
                 reason = "accesses real files with " + token.name();

@@ -50,7 +50,7 @@ record Value(int type, boolean isBinary, byte @Nullable [] bytes) {
             return new String(bytes, UTF_8);
         }
         try {
-            return decode(ByteBuffer.wrap(bytes));
+            return decode(bytes);
         } catch (BufferUnderflowException | DateTimeException e) {
             return hex(bytes);
         }
@@ -65,7 +65,8 @@ record Value(int type, boolean isBinary, byte @Nullable [] bytes) {
                 : "'" + text.replace("'", "''") + "'";
     }
 
-    private String decode(ByteBuffer data) {
+    private String decode(byte[] binary) {
+        ByteBuffer data = ByteBuffer.wrap(binary);
         return switch (type) {
             case BOOL -> data.get() == 0 ? "f" : "t";
             case INT2 -> Short.toString(data.getShort());
@@ -73,23 +74,24 @@ record Value(int type, boolean isBinary, byte @Nullable [] bytes) {
             case INT8 -> Long.toString(data.getLong());
             case FLOAT4 -> Float.toString(data.getFloat());
             case FLOAT8 -> Double.toString(data.getDouble());
-            case NUMERIC -> numeric(data);
+            case NUMERIC -> numeric(binary);
             case UUID_TYPE -> new UUID(data.getLong(), data.getLong()).toString();
             case DATE -> EPOCH.toLocalDate().plusDays(data.getInt()).toString();
             case TIMESTAMP -> EPOCH.plus(data.getLong(), ChronoUnit.MICROS).toString();
             case TIMESTAMPTZ -> EPOCH.plus(data.getLong(), ChronoUnit.MICROS) + "Z";
             case NAME, TEXT, BPCHAR, VARCHAR -> UTF_8.decode(data).toString();
-            default -> hex(data.array());
+            default -> hex(binary);
         };
     }
 
-    private static String numeric(ByteBuffer data) {
+    private static String numeric(byte[] binary) {
+        ByteBuffer data = ByteBuffer.wrap(binary);
         int digits = data.getShort();
         int weight = data.getShort();
         int sign = Short.toUnsignedInt(data.getShort());
         int scale = data.getShort();
         if (sign > NUMERIC_NEGATIVE) { // NaN or an infinity
-            return hex(data.array());
+            return hex(binary);
         }
         BigInteger magnitude = BigInteger.ZERO;
         for (int i = 0; i < digits; i++) {
