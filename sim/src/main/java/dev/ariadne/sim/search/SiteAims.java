@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -41,7 +41,7 @@ public final class SiteAims {
     /** An aimed disk fault lasts just long enough to hit the call at its site. */
     private static final long DISK_FAULT_NANOS = 1_000_000;
 
-    private final SortedSet<IoSite> sites =
+    private final Set<IoSite> sites =
             new TreeSet<>(Comparator.comparing(IoSite::name).thenComparing(IoSite::machine));
 
     /** By the {@linkplain Fault.AtSite#signal signal} of a kind of fault at a site. */
@@ -105,7 +105,7 @@ public final class SiteAims {
     }
 
     private Optional<Fault> leastTried(Fault fault, Predicate<IoSite> suits, Draws draws) {
-        long nth = 1 + draws.nextInt(1 << draws.nextInt(PASS_OCTAVES));
+        long nth = 1L + draws.nextInt(1 << draws.nextInt(PASS_OCTAVES));
         Optional<Fault> best = Optional.empty();
         double least = Double.MAX_VALUE;
         for (IoSite site : sites) {
