@@ -81,7 +81,8 @@ class ClassLoadingTest {
             Sim fresh = twice(loader, program, printed);
             assertThat(printed).isEqualTo(expected);
             assertThat(fresh.warnings()).singleElement().asString().contains("-Dsim.reuseClasses=false");
-            assertThat(fresh.world().trace().hash()).isEqualTo(reusing.world().trace().hash());
+            assertThat(fresh.world().trace().hash())
+                    .isEqualTo(reusing.world().trace().hash());
         } finally {
             System.clearProperty("sim.reuseClasses");
         }
@@ -106,7 +107,8 @@ class ClassLoadingTest {
         MethodVisitor count = writer.visitMethod(access, "count", "()I", null, null);
         String descriptor = Type.getMethodDescriptor(
                 Bootstraps.class.getMethod("link", MethodHandles.Lookup.class, String.class, MethodType.class));
-        Handle link = new Handle(Opcodes.H_INVOKESTATIC, Type.getInternalName(Bootstraps.class), "link", descriptor, false);
+        Handle link =
+                new Handle(Opcodes.H_INVOKESTATIC, Type.getInternalName(Bootstraps.class), "link", descriptor, false);
         count.visitInvokeDynamicInsn("count", "()I", link);
         count.visitInsn(Opcodes.IRETURN);
         count.visitMaxs(0, 0);
@@ -123,8 +125,8 @@ class ClassLoadingTest {
         Files.write(classes.resolve("Links.class"), writer.toByteArray());
 
         List<String> printed = new ArrayList<>();
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             Sim sim = twice(loader, "Links", printed);
             assertThat(printed).containsExactly("1 1", "1 1");
             assertThat(sim.warnings()).hasSize(isCalled ? 1 : 0).allMatch(text -> text.contains("Bootstraps"));

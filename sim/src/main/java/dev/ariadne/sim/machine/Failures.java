@@ -130,8 +130,7 @@ final class Failures {
         String waiting = threads.stream()
                 .map(thread -> thread + " at " + Stacks.place(thread.thread()))
                 .collect(Collectors.joining(", "));
-        return new DeadlockError(
-                machine + ": all threads are blocked, and nothing can wake them: " + waiting, threads);
+        return new DeadlockError(machine + ": all threads are blocked, and nothing can wake them: " + waiting, threads);
     }
 
     private void fail(Error failure) {

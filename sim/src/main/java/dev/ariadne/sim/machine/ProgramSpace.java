@@ -249,7 +249,9 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
             generated.addUnaliased(type);
             preventReuse("the program defines " + type.replace('/', '.') + " at run time");
         }
-        if (isProxy ? usesAliases : generated.hasAlias(type) || program.file(type).isEmpty()) {
+        if (isProxy
+                ? usesAliases
+                : generated.hasAlias(type) || program.file(type).isEmpty()) {
             return program.classes().rewriteDynamic(file);
         }
         RewrittenClass rewritten = program.rewrite(type, file);

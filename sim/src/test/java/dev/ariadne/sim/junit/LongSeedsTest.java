@@ -37,6 +37,7 @@ class LongSeedsTest {
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .matches("ShopTest.sells: seed 7 has simulated 0.0\\d\\d s in 20 s; busiest threads: main on shop \\(100 %\\)");
+                .matches(
+                        "ShopTest.sells: seed 7 has simulated 0.0\\d\\d s in 20 s; busiest threads: main on shop \\(100 %\\)");
     }
 }

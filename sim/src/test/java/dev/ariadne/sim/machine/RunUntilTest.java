@@ -85,8 +85,9 @@ class RunUntilTest {
 
     @Test
     void an_exception_from_the_condition_reaches_the_test() {
-        Sim result = play((sim, machine) -> assertThatThrownBy(() -> sim.runUntil(() -> 1 / (5 - printed.size()) > 1, LIMIT))
-                .isInstanceOf(ArithmeticException.class));
+        Sim result =
+                play((sim, machine) -> assertThatThrownBy(() -> sim.runUntil(() -> 1 / (5 - printed.size()) > 1, LIMIT))
+                        .isInstanceOf(ArithmeticException.class));
 
         assertThat(result.violation()).isNull();
         assertThat(printed).hasSize(5);

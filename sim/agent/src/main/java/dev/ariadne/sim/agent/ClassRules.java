@@ -37,7 +37,8 @@ final class ClassRules {
         // Shared classes are loaded once for all runs, so loading them must not take simulated time.
         rules.outsideIf(loader + "loadClass(" + STRING + "Z)" + CLASS, "ProgramLoaders.isOfHost");
         rules.returns(
-                loader + "defineClass(" + STRING + "[BIILjava/security/ProtectionDomain;)" + CLASS, "HashHooks.defined");
+                loader + "defineClass(" + STRING + "[BIILjava/security/ProtectionDomain;)" + CLASS,
+                "HashHooks.defined");
         rules.returns(
                 "java/lang/invoke/MethodHandles$Lookup$ClassDefiner.defineClass(Z" + OBJECT + ")" + CLASS,
                 "HashHooks.defined");

@@ -13,7 +13,9 @@ public final class AliasHooks {
 
     /** Filters the class file that is passed to {@code Lookup.defineClass}. */
     public static byte @Nullable [] defines(MethodHandles.Lookup lookup, byte @Nullable [] file) {
-        if (file == null || !(lookup.lookupClass().getClassLoader() instanceof ProgramLoader loader) || !Guest.isHere()) {
+        if (file == null
+                || !(lookup.lookupClass().getClassLoader() instanceof ProgramLoader loader)
+                || !Guest.isHere()) {
             return file;
         }
         Guest.beginOutside();

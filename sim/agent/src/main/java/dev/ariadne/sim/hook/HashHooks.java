@@ -135,7 +135,8 @@ public final class HashHooks {
 
     private static void settle(Object object, boolean needsIdentity) {
         if (object instanceof Class<?> type) {
-            // Also outside the simulation, where the JDK hashes array, proxy and generated classes to link method handles.
+            // Also outside the simulation, where the JDK hashes array, proxy and generated classes to link method
+            // handles.
             if (hasNoHash(type)) {
                 settle(type);
             }
