@@ -3,16 +3,14 @@ package examples;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.kafka.Kafka;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import kafka.Kafka;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,29 +18,10 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
 class KafkaTest {
-    private static final String CONFIG = """
-            process.roles=broker,controller
-            node.id=%d
-            controller.quorum.voters=1@kafka1:9093,2@kafka2:9093,3@kafka3:9093
-            controller.quorum.election.timeout.ms=100
-            controller.listener.names=CONTROLLER
-            listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-            log.dirs=/data
-            log.cleaner.dedupe.buffer.size=2097152
-            log.index.size.max.bytes=65536
-            default.replication.factor=3
-            min.insync.replicas=2
-            offsets.topic.num.partitions=1
-            """;
-
     @SimTest(seeds = 1, hangSeconds = 300)
     void acknowledged_records_survive_a_broker_crash(Sim sim) {
-        Cluster kafka = sim.cluster("kafka", 3, Kafka.class, "/server.properties")
-                .forEach(node -> node.machine().write("/server.properties", CONFIG.formatted(node.index())))
-                .setup(StorageTool.class, "format", "-t", "ZXhhbXBsZS1jbHVzdGVyMQ", "-c", "/server.properties")
-                .readyOnLog("Kafka Server started")
-                .mustStayUp();
-        String brokers = kafka.addresses(9092);
+        Kafka kafka = Kafka.on(sim, "kafka", 3).topic("topic");
+        String brokers = kafka.bootstrapServers();
         List<Integer> values = IntStream.range(0, 30).boxed().toList();
 
         sim.client("producer", client -> {
@@ -51,9 +30,9 @@ class KafkaTest {
                 for (int value : values) {
                     client.retry(() -> producer.send(new ProducerRecord<>("topic", value)).get());
                     if (value == 10) {
-                        kafka.machine(1).kill();
+                        kafka.broker(1).kill();
                     } else if (value == 20) {
-                        kafka.machine(1).start();
+                        kafka.broker(1).start();
                     }
                 }
             }
