@@ -58,6 +58,19 @@ class TemplateTest {
                 .allSatisfy(block -> assertThat(code).contains(unspaced(block.group(1))));
     }
 
+    @Test
+    void the_orders_guide_shows_the_test_which_has_at_most_40_lines() throws IOException {
+        String test = Files.readString(top.resolve("docs/examples/orders/src/test/java/orders/OrdersTest.java"));
+        assertThat(test.lines()).hasSizeLessThanOrEqualTo(40);
+        assertThat(test).doesNotContainIgnoringCase("bug");
+        String shown = JAVA.matcher(Files.readString(top.resolve("docs/orders.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        assertThat(unspaced(test)).contains(unspaced(shown));
+    }
+
     private static String unspaced(String code) {
         return code.replaceAll("\\s", "");
     }

@@ -16,7 +16,7 @@ class OrdersTest {
     void every_order_is_processed_once(Sim sim) {
         Postgres db = Postgres.on(sim, "db");
         Redis.on(sim, "redis");
-        Kafka.on(sim, "kafka").topic("paid-orders");
+        Kafka kafka = Kafka.on(sim, "kafka").topic("paid-orders");
         sim.awaitReady();
         var service = sim.cluster("orders", 2, OrdersApplication.class).readyOnPort(8080);
         sim.clients(3, client -> {
@@ -35,6 +35,6 @@ class OrdersTest {
         assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - 30);
         assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrderElementsOf(orders);
         assertThat(db.queryColumn("select order_id from invoice")).as("invoices").containsExactlyInAnyOrderElementsOf(orders);
-        assertThat(sim.call(Shop::events)).as("events").hasSameElementsAs(orders);
+        assertThat(kafka.values("paid-orders")).as("events").hasSameElementsAs(orders);
     }
 }

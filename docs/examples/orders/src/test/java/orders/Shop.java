@@ -3,16 +3,9 @@ package orders;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Ordinary clients of the service and of its Kafka topic. */
+/** An ordinary HTTP client of the service. */
 final class Shop {
     private Shop() {}
 
@@ -25,20 +18,5 @@ final class Shop {
         http.setConnectTimeout(1000);
         http.setReadTimeout(3000);
         http.getInputStream().close(); // throws if the status is 400 or higher
-    }
-
-    /** Reads the whole topic. */
-    static List<String> events() {
-        Map<String, Object> config = Map.of("bootstrap.servers", "kafka:9092", "auto.offset.reset", "earliest");
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            TopicPartition topic = new TopicPartition("paid-orders", 0);
-            consumer.assign(List.of(topic));
-            long end = consumer.endOffsets(List.of(topic)).get(topic);
-            List<String> events = new ArrayList<>();
-            while (consumer.position(topic) < end) {
-                consumer.poll(Duration.ofSeconds(1)).forEach(record -> events.add(record.value()));
-            }
-            return events;
-        }
     }
 }

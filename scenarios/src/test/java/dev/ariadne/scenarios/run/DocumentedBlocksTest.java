@@ -119,6 +119,9 @@ class DocumentedBlocksTest {
                     kafka.md | @SimTest | .ci/run
                     redis.md | @SimTest | .ci/servers
                     redis.md | Minimal faults | example
+                    orders.md | mvn test | .ci/examples
+                    orders.md | @SimTest | TemplateTest
+                    orders.md | @Testcontainers | not run
                     postgres.md | @SimTest | .ci/servers
                     postgres.md | Lost update | example
                     postgres.md | .ci/servers | .ci/run
