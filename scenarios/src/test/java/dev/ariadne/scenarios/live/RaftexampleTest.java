@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
-import dev.ariadne.scenarios.run.ShownCode;
+import dev.ariadne.scenarios.docs.ShownCode;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

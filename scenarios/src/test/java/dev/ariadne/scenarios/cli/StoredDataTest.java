@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,6 @@ import dev.ariadne.kvstore.host.NodeListener;
 import dev.ariadne.kvstore.host.Security;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
-import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

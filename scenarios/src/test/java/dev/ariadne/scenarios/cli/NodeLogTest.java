@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.scenarios.cli;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.live.LiveCluster;

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

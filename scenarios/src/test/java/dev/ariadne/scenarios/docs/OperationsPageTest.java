@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.scenarios.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.run;
+package dev.ariadne.scenarios.docs;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
