@@ -34,7 +34,15 @@ class LedgerTest {
         AppendWorkload appends = new AppendWorkload(sim, 4000, 1, "server");
         sim.clients(3, client -> appends.addWhile(client.name(), client::faultsAreActive));
 
-        sim.run(Faults.of(CRASH, CRASH_IN_CALL, CRASH_IN_RECOVERY, POWER_LOSS, RESET, NETWORK, SHORT_TRANSFER, SYNC_FAILURE)
+        sim.run(Faults.of(
+                        CRASH,
+                        CRASH_IN_CALL,
+                        CRASH_IN_RECOVERY,
+                        POWER_LOSS,
+                        RESET,
+                        NETWORK,
+                        SHORT_TRANSFER,
+                        SYNC_FAILURE)
                 .during(Duration.ofSeconds(3)));
 
         appends.checkLists();

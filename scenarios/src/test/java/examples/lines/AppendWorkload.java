@@ -82,7 +82,8 @@ public final class AppendWorkload {
     public void check() {
         sim.heal();
         isOver = true;
-        sim.always("all clients finish", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
+        sim.always(
+                "all clients finish", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
         checkLists();
     }
 

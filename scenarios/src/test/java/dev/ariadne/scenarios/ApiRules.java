@@ -22,9 +22,7 @@ final class ApiRules {
     /** Returns the names of the public top-level types that are not internal. */
     static SortedSet<String> unmarkedTypes(Collection<JavaClass> types) {
         SortedSet<String> names = new TreeSet<>();
-        types.stream()
-                .filter(type -> type.isTopLevelClass() && isApi(type))
-                .forEach(type -> names.add(type.getName()));
+        types.stream().filter(type -> type.isTopLevelClass() && isApi(type)).forEach(type -> names.add(type.getName()));
         return names;
     }
 

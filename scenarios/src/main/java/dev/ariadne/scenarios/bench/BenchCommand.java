@@ -59,7 +59,8 @@ public final class BenchCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "WHAT",
-            description = "Benchmark to run: sim, machines or checker. 'bench store' and 'bench search' are separate commands.")
+            description =
+                    "Benchmark to run: sim, machines or checker. 'bench store' and 'bench search' are separate commands.")
     private @Nullable What what;
 
     @Option(
@@ -77,6 +78,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--times",
+            paramLabel = "N",
             defaultValue = "3",
             description = "Number of measurements per size (default: ${DEFAULT-VALUE}).")
     private int times;
@@ -90,6 +92,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--seeds",
+            paramLabel = "N",
             defaultValue = "20",
             description = "For machines: number of measured ZooKeeper seeds, after the same number of warm-up seeds "
                     + "(default: ${DEFAULT-VALUE}).")

@@ -51,7 +51,8 @@ final class BenchSearchCommand implements Callable<Integer> {
         boolean hasFalseAlarm = false;
         for (String program : RaceProgram.NAMES) {
             List<Integer> failing = failingSeeds(program, Scheduling.RANDOM);
-            out.printf(Locale.ROOT, ROW, program, describe(failing), describe(failingSeeds(program, Scheduling.LEGACY)));
+            out.printf(
+                    Locale.ROOT, ROW, program, describe(failing), describe(failingSeeds(program, Scheduling.LEGACY)));
             out.flush();
             hasFalseAlarm |= program.equals(RaceProgram.CONTROL) && !failing.isEmpty();
         }

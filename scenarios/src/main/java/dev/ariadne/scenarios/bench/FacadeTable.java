@@ -37,7 +37,12 @@ final class FacadeTable {
      * this JVM has already started it.
      */
     void print() {
-        out.printf(Locale.ROOT, "%-58s %16s %16s%n", "Clojure, 100 operations, wall-clock time", "first call", "warm call");
+        out.printf(
+                Locale.ROOT,
+                "%-58s %16s %16s%n",
+                "Clojure, 100 operations, wall-clock time",
+                "first call",
+                "warm call");
         print("knossos-linear", Knossos::linear);
         print("knossos-wgl", Knossos::wgl);
         print("knossos (both)", Knossos::competition);

@@ -102,7 +102,8 @@ final class TortureCommand implements Callable<Integer> {
         List<String> kinds = ImmutableList.copyOf(new Torture.FaultNames());
         for (String kind : only == null ? kinds : only) {
             Arguments.require(
-                    kinds.contains(kind), "--only: unknown fault kind '" + kind + "'; the kinds are " + String.join(", ", kinds));
+                    kinds.contains(kind),
+                    "--only: unknown fault kind '" + kind + "'; the kinds are " + String.join(", ", kinds));
         }
         PrintWriter to = spec.commandLine().getOut();
         try {

@@ -38,16 +38,32 @@ public final class ProveCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
-    @Parameters(index = "0", paramLabel = "SCENARIO", arity = "0..1", defaultValue = "swarm", description = "Scenario to run (default: swarm).")
+    @Parameters(
+            index = "0",
+            paramLabel = "SCENARIO",
+            arity = "0..1",
+            defaultValue = "swarm",
+            description = "Scenario to run (default: swarm).")
     private String scenario = "swarm";
 
-    @Option(names = "--seeds", paramLabel = "N", defaultValue = "1000", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--from", paramLabel = "SEED", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--from",
+            paramLabel = "SEED",
+            defaultValue = "1",
+            description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(names = "--jvm", paramLabel = "HOME", description = "Also compare with the JDK in this directory.")

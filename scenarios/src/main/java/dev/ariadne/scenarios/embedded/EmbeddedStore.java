@@ -47,7 +47,13 @@ public enum EmbeddedStore {
             List.of("Lucene"),
             "org.apache.lucene:lucene-core"),
     MAPDB("MapDB", "3.1.0", "transactionEnable", "a commit survives a crash", List.of("MapDb"), "org.mapdb:mapdb"),
-    MVSTORE("H2 MVStore", "2.6.260", "commit", "only synced commits are durable", List.of("MvStore"), "com.h2database:h2"),
+    MVSTORE(
+            "H2 MVStore",
+            "2.6.260",
+            "commit",
+            "only synced commits are durable",
+            List.of("MvStore"),
+            "com.h2database:h2"),
     MVSTORE_SYNC(
             "H2 MVStore",
             "2.6.260",

@@ -137,7 +137,10 @@ public final class PowerLoss {
         }
 
         private void opens() {
-            sim.always("Opens", sim.runUntil(() -> isOpen, PATIENCE), () -> title + " does not open; its last output was: " + said);
+            sim.always(
+                    "Opens",
+                    sim.runUntil(() -> isOpen, PATIENCE),
+                    () -> title + " does not open; its last output was: " + said);
         }
 
         private void heard(String line) {
@@ -155,7 +158,9 @@ public final class PowerLoss {
                 case "lost" -> lost(Integer.parseInt(words[1]), Integer.parseInt(words[3]));
                 case "failed" -> {
                     String what = isOpen ? " fails while writing" : " does not open";
-                    String with = safe == 0 ? ": " : " with " + safe + " commits that had survived an earlier power failure: ";
+                    String with = safe == 0
+                            ? ": "
+                            : " with " + safe + " commits that had survived an earlier power failure: ";
                     sim.always(isOpen ? "Works" : "Opens", false, () -> title + what + with + line.substring(7));
                 }
                 default -> said = line;

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param role the Raft role, such as {@code LEADER}
  * @param leader the ID of the leader that the node knows, or 0 if it knows none
  */
-public record NodeStatus(long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
+public record NodeStatus(
+        long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
     public boolean isLeader() {
         return role.equals("LEADER");
     }

@@ -26,7 +26,9 @@ public final class Promises {
             Map.entry("DurablePromise", "A vote or an acknowledgement is on the disk before it leaves the node."),
             Map.entry("Elected", "A leader has the votes of a quorum."),
             Map.entry("ElectionSafety", "A term has at most one leader, and no other node acts as its leader."),
-            Map.entry("FreshRead", "A read sees every entry that was committed on any node before the read was requested."),
+            Map.entry(
+                    "FreshRead",
+                    "A read sees every entry that was committed on any node before the read was requested."),
             Map.entry(
                     "Handover",
                     "A leader transfers leadership only to a voter that has its whole log, and appends nothing meanwhile."),

@@ -46,7 +46,8 @@ record BugHunt(
 
     /** @throws UsageException if the run fails unexpectedly */
     PlantedBugResult run(PlantedBug bug, PlantedJvm planted) throws IOException {
-        return new PlantedBugResult(bug, seeds(bug), bug.kind() == Kind.LEAK ? leak(bug, planted) : firsts(bug, planted));
+        return new PlantedBugResult(
+                bug, seeds(bug), bug.kind() == Kind.LEAK ? leak(bug, planted) : firsts(bug, planted));
     }
 
     private List<First> firsts(PlantedBug bug, PlantedJvm planted) throws IOException {
@@ -88,7 +89,6 @@ record BugHunt(
     }
 
     private static void require(boolean holds, PlantedBug bug, int exit) {
-        Arguments.require(
-                holds, "the run with " + bug.name() + " planted ended unexpectedly, with exit code " + exit);
+        Arguments.require(holds, "the run with " + bug.name() + " planted ended unexpectedly, with exit code " + exit);
     }
 }

@@ -39,19 +39,34 @@ public final class BugsCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "NAME", description = "Patches to plant (default: all).")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--scenario", paramLabel = "SCENARIO", description = "Scenario to run (default: the one that each patch names).")
+    @Option(
+            names = "--scenario",
+            paramLabel = "SCENARIO",
+            description = "Scenario to run (default: the one that each patch names).")
     private @Nullable String scenario;
 
-    @Option(names = "--ranges", paramLabel = "N", description = "Number of seed ranges (default: 5, or 1 for benign patches).")
+    @Option(
+            names = "--ranges",
+            paramLabel = "N",
+            description = "Number of seed ranges (default: 5, or 1 for benign patches).")
     private @Nullable Integer ranges;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds in each range (default: 600, or 500 for benign patches).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of seeds in each range (default: 600, or 500 for benign patches).")
     private @Nullable Long seeds;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--results", paramLabel = "DIR", description = "Directory for the results (default: scenarios/target/bugs-results).")
+    @Option(
+            names = "--results",
+            paramLabel = "DIR",
+            description = "Directory for the results (default: scenarios/target/bugs-results).")
     private @Nullable Path results;
 
     @Option(names = "--markdown", description = "Only print the saved results of this commit, as Markdown.")

@@ -128,8 +128,8 @@ record PlantedBug(
 
     private static String required(Path file, String text, String name) {
         return field(text, name)
-                .orElseThrow(
-                        () -> new UsageException(file + ": the line '" + name + ": …' is missing before the first change"));
+                .orElseThrow(() ->
+                        new UsageException(file + ": the line '" + name + ": …' is missing before the first change"));
     }
 
     private static List<String> list(String text, String name) {

@@ -34,11 +34,12 @@ public final class Fleet {
             PlanSource scenario, long from, long count, int jobs, BooleanSupplier goOn, Consumer<RunReport> onReport) {
         List<RunReport> reports = new ArrayList<>();
         if (goOn.getAsBoolean()) {
-            ParallelRuns.run(count, index -> runOne(scenario.plan(from + index), new Trace()), jobs, (index, report) -> {
-                reports.add(report);
-                onReport.accept(report);
-                return goOn.getAsBoolean();
-            });
+            ParallelRuns.run(
+                    count, index -> runOne(scenario.plan(from + index), new Trace()), jobs, (index, report) -> {
+                        reports.add(report);
+                        onReport.accept(report);
+                        return goOn.getAsBoolean();
+                    });
         }
         return reports;
     }

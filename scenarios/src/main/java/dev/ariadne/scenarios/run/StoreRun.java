@@ -213,7 +213,11 @@ final class StoreRun {
             checkHistory();
         }
         if (oracles().violation() == null && together.answer() == Answer.NOT_LINEARIZABLE) {
-            oracles().report("Linearizability", 0, "no order of the operations on all keys explains the results of the range reads");
+            oracles()
+                    .report(
+                            "Linearizability",
+                            0,
+                            "no order of the operations on all keys explains the results of the range reads");
         }
         return oracles().violation() != null;
     }
@@ -228,7 +232,8 @@ final class StoreRun {
             case UNKNOWN -> {
                 counts.add(Count.UNDECIDED, 1);
                 if (checker.answer() == Answer.NOT_LINEARIZABLE) {
-                    oracles().report("Linearizability", 0, "no order of the clients' operations explains their results");
+                    oracles()
+                            .report("Linearizability", 0, "no order of the clients' operations explains their results");
                 }
             }
             case NOT_LINEARIZABLE ->

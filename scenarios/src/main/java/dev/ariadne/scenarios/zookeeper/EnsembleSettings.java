@@ -52,7 +52,11 @@ record EnsembleSettings(
         Release.checkVersion(version);
         checkArgument(servers >= 1 && servers <= 9, "servers must be between 1 and 9, not %s", servers);
         checkArgument(clients >= 1 && clients <= 64, "clients must be between 1 and 64, not %s", clients);
-        checkArgument(calmMillis >= 0 && busyMillis >= 1, "calm-millis must be at least 0 and busy-millis at least 1, not %s and %s", calmMillis, busyMillis);
+        checkArgument(
+                calmMillis >= 0 && busyMillis >= 1,
+                "calm-millis must be at least 0 and busy-millis at least 1, not %s and %s",
+                calmMillis,
+                busyMillis);
         checkArgument(tickMillis >= 10, "tick-millis must be at least 10, not %s", tickMillis);
         checkArgument(snapCount >= 2, "snap-count must be at least 2, not %s", snapCount);
         known = List.copyOf(known);
@@ -80,7 +84,8 @@ record EnsembleSettings(
     /** @throws IllegalArgumentException if a setting is unknown or has an invalid value */
     static EnsembleSettings fromText(Map<String, String> text) {
         text.keySet()
-                .forEach(name -> checkArgument(NAMES.contains(name), "unknown knob '%s'; the knobs are %s", name, NAMES));
+                .forEach(name ->
+                        checkArgument(NAMES.contains(name), "unknown knob '%s'; the knobs are %s", name, NAMES));
         String version = text.get("version");
         checkArgument(version != null, "a plan for ZooKeeper must have the knob 'version'");
         return new EnsembleSettings(

@@ -32,7 +32,8 @@ class StoreSoakTest {
                 .anyMatch(line -> line.matches("node \\d had caught up \\S+ s after the last put"))
                 .anyMatch(line -> line.matches("node 3: heap at most \\d+ MiB of 512, .* longest pause \\S+ ms"))
                 .anyMatch(line -> line.matches("peak disk use of all nodes: \\d+ MiB"))
-                .anyMatch(line -> line.matches("restart after killing all nodes: processes started after \\S+ s, disks read after"
-                        + " \\S+ s, leader elected after \\S+ s, first put acknowledged after \\S+ s"));
+                .anyMatch(line ->
+                        line.matches("restart after killing all nodes: processes started after \\S+ s, disks read after"
+                                + " \\S+ s, leader elected after \\S+ s, first put acknowledged after \\S+ s"));
     }
 }

@@ -53,7 +53,10 @@ class MainTest {
         StringWriter err = new StringWriter();
         Path out = folder.resolve("out");
         String[] arguments = {"torture", "--only", "kill-all,flood", "--out", out.toString()};
-        assertThat(Main.commandLine(arguments).setErr(new PrintWriter(err, true)).execute(arguments)).isEqualTo(2);
+        assertThat(Main.commandLine(arguments)
+                        .setErr(new PrintWriter(err, true))
+                        .execute(arguments))
+                .isEqualTo(2);
         assertThat(err.toString()).hasLineCount(1).contains("unknown fault kind 'flood'", "skipped-clock");
         assertThat(out).doesNotExist();
     }

@@ -62,8 +62,11 @@ class CommandReferenceTest {
         command.positionalParameters().forEach(argument -> row(argument.paramLabel(), argument, rows));
         for (OptionSpec option : command.options()) {
             if (!option.usageHelp() && !option.versionHelp()) {
-                String value = option.arity().max() == 0 ? "" : " " + option.paramLabel().replaceFirst("^<.*>$", "VALUE");
-                String negated = option.negatable() ? "`, `--no-" + option.longestName().substring(2) : "";
+                String value = option.arity().max() == 0
+                        ? ""
+                        : " " + option.paramLabel().replaceFirst("^<.*>$", "VALUE");
+                String negated =
+                        option.negatable() ? "`, `--no-" + option.longestName().substring(2) : "";
                 row(option.longestName() + value + negated, option, rows);
             }
         }

@@ -41,7 +41,9 @@ class DocumentedCommandsTest {
                 "takes minutes; its own tests run a smaller version");
         reasons.put("fuzz( .*)?", "takes minutes; ScenarioTest runs seeds of all scenarios");
         reasons.put("demo.*", "runs until it is stopped; DemoPageTest clicks through its page");
-        reasons.put("(node|backup|restore|snapshot|wal)\\b.*", "needs several hosts; the tests of http.md and security.md run equivalent commands");
+        reasons.put(
+                "(node|backup|restore|snapshot|wal)\\b.*",
+                "needs several hosts; the tests of http.md and security.md run equivalent commands");
         reasons.put("\\w+", "is only a command name in a sentence");
         reasons.put(".* --shrink .*", "needs a seed that fails; ExplainedBugsTest shrinks one");
         reasons.put(".*--stop-at.*", "waits for a debugger");

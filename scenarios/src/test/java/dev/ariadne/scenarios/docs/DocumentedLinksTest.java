@@ -70,7 +70,11 @@ class DocumentedLinksTest {
     }
 
     private static List<String> links(Path page) throws IOException {
-        return RELATIVE_LINK.matcher(prose(page)).results().map(link -> link.group(1)).toList();
+        return RELATIVE_LINK
+                .matcher(prose(page))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
     }
 
     /** Returns the anchors that GitHub generates for the headings of a page. */

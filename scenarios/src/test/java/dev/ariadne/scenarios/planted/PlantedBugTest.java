@@ -100,7 +100,9 @@ class PlantedBugTest {
     void patch_without_a_header_is_rejected() {
         refuses("expect: Recovery\n" + CHANGE, "the line 'summary: …' is missing before the first change");
         refuses("summary: x\nexpect: \n" + CHANGE, "the line 'expect: …' is missing before the first change");
-        refuses("summary: x\n" + CHANGE + "expect: Recovery\n", "the line 'expect: …' is missing before the first change");
+        refuses(
+                "summary: x\n" + CHANGE + "expect: Recovery\n",
+                "the line 'expect: …' is missing before the first change");
     }
 
     @Test

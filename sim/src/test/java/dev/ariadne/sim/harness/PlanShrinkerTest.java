@@ -32,7 +32,10 @@ class PlanShrinkerTest {
     /** Returns a shrinker whose runs return their own plan as the result. */
     private PlanShrinker<Plan> shrinker(Predicate<Plan> fails, BooleanSupplier isOver) {
         return new PlanShrinker<>(
-                (plan, trace) -> plan, (plan, result) -> fails.test(result), isOver, (plan, result) -> reported.add(result));
+                (plan, trace) -> plan,
+                (plan, result) -> fails.test(result),
+                isOver,
+                (plan, result) -> reported.add(result));
     }
 
     private static boolean wipes(Plan plan, int node) {

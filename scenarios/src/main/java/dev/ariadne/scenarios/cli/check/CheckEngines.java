@@ -52,7 +52,8 @@ public final class CheckEngines {
             }
         });
         if (engines.isEmpty()) {
-            throw new IllegalArgumentException("unknown engine '" + name + "'; the engines are " + String.join(", ", new Names()));
+            throw new IllegalArgumentException(
+                    "unknown engine '" + name + "'; the engines are " + String.join(", ", new Names()));
         }
         return engines;
     }

@@ -60,7 +60,10 @@ public final class CampaignCommand implements Callable<Integer> {
             description = "Number of seeds in a row (default: ${DEFAULT-VALUE}).")
     private long row;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
     @Option(

@@ -60,26 +60,42 @@ public final class FuzzCommand implements Callable<Integer> {
 
     @Parameters(
             index = "0",
+            paramLabel = "SCENARIO",
             arity = "0..1",
             defaultValue = "swarm",
             description = "Scenario to run (default: ${DEFAULT-VALUE}).")
     private String scenario = "swarm";
 
-    @Option(names = "--seeds", defaultValue = "500", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "500",
+            description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--from", defaultValue = "1", description = "First seed (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--from",
+            paramLabel = "SEED",
+            defaultValue = "1",
+            description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--time", description = "Start no more seeds after this time, such as 90s, 10m or 2h.")
+    @Option(
+            names = "--time",
+            paramLabel = "DURATION",
+            description = "Start no more seeds after this time, such as 90s, 10m or 2h.")
     private @Nullable String time;
 
     @Option(
             names = "--failures",
-            description = "Start no more seeds after this many failures. All lower seeds still finish.")
+            paramLabel = "N",
+            description = "Stop after this many failures. Seeds are reported in order, so no lower seed is skipped.")
     private @Nullable Integer failuresMax;
 
     @Option(
@@ -90,8 +106,10 @@ public final class FuzzCommand implements Callable<Integer> {
 
     @Option(
             names = "--shrink-seconds",
+            paramLabel = "SECONDS",
             defaultValue = "20",
-            description = "Time limit for shrinking a failing plan; 0 disables shrinking (default: ${DEFAULT-VALUE}).")
+            description = "Time limit for shrinking a failing plan, without the time in which other programs had the "
+                    + "processors; 0 disables shrinking (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
     @Option(
@@ -107,7 +125,10 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "Write the result of this shard to DIR, for 'merge'.")
     private @Nullable Path results;
 
-    @Option(names = "--hashes", description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
+    @Option(
+            names = "--hashes",
+            paramLabel = "FILE",
+            description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
     private @Nullable Path hashes;
 
     @Spec

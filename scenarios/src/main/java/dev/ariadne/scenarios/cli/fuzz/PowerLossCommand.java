@@ -38,7 +38,9 @@ public final class PowerLossCommand implements Callable<Integer> {
     static final class StoreNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Arrays.stream(EmbeddedStore.values()).map(EmbeddedStore::text).iterator();
+            return Arrays.stream(EmbeddedStore.values())
+                    .map(EmbeddedStore::text)
+                    .iterator();
         }
     }
 
@@ -49,7 +51,10 @@ public final class PowerLossCommand implements Callable<Integer> {
             description = "The store to test: ${COMPLETION-CANDIDATES} (default: all).")
     private @Nullable String store;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "The maximum number of seeds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "The maximum number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds = 20;
 
     @Option(names = "--from", paramLabel = "SEED", description = "The first seed (default: ${DEFAULT-VALUE}).")

@@ -59,13 +59,17 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
-    @Parameters(index = "0", arity = "0..1", description = "Scenario of the seed. Omit it with --plan.")
+    @Parameters(
+            index = "0",
+            paramLabel = "SCENARIO",
+            arity = "0..1",
+            description = "Scenario of the seed. Omit it with --plan.")
     private @Nullable String scenario;
 
-    @Option(names = "--seed", description = "Seed to replay. Omit it with --plan.")
+    @Option(names = "--seed", paramLabel = "SEED", description = "Seed to replay. Omit it with --plan.")
     private @Nullable Long seed;
 
-    @Option(names = "--plan", description = "Run the plan in this file instead of a seed.")
+    @Option(names = "--plan", paramLabel = "FILE", description = "Run the plan in this file instead of a seed.")
     private @Nullable Path plan;
 
     @Option(
@@ -76,6 +80,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = "--shrink-seconds",
+            paramLabel = "SECONDS",
             defaultValue = "600",
             description = "Time limit for --shrink (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
@@ -90,18 +95,25 @@ public final class ReplayCommand implements Callable<Integer> {
                             + "random choices and faults. This takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
     private @Nullable Integer inevitableRuns;
 
-    @Option(names = "--save-plan", description = "Write the plan to this file. You can edit it and run it with --plan.")
+    @Option(
+            names = "--save-plan",
+            paramLabel = "FILE",
+            description = "Write the plan to this file. You can edit it and run it with --plan.")
     private @Nullable Path savePlan;
 
-    @Option(names = "--trace", description = "Write the full trace to this file.")
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write the full trace to this file.")
     private @Nullable Path trace;
 
     @Option(
             names = "--history",
+            paramLabel = "FILE",
             description = "Write the clients' history to this file, in the format that 'check' reads.")
     private @Nullable Path history;
 
-    @Option(names = "--html", description = "Render the run as a self-contained HTML page in this file.")
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Render the run as a self-contained HTML page in this file.")
     private @Nullable Path html;
 
     @Option(
@@ -125,6 +137,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = "--debug-port",
+            paramLabel = "PORT",
             defaultValue = "5005",
             description = "Port for the debugger (default: ${DEFAULT-VALUE}).")
     private int debugPort;

@@ -26,7 +26,7 @@ public final class ScenarioChoice {
             fallbackValue = Launcher.VERSION,
             paramLabel = "VERSION",
             description = "ZooKeeper version for the scenario zookeeper (default: " + ZooKeeper.USUAL_VERSION
-                    + "). Without" + " a value, print Ariadne's version and exit.")
+                    + "). Without a value, print Ariadne's version and exit.")
     private @Nullable String version;
 
     @Option(
