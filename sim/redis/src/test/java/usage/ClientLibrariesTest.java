@@ -96,10 +96,13 @@ class ClientLibrariesTest {
             RedissonClient redisson = Redisson.create(config);
             RLock lock = redisson.getLock("lock");
             lock.lock();
-            long count = redisson.getAtomicLong("count").get();
-            Thread.sleep(7_000);
-            redisson.getAtomicLong("count").set(count + 1);
-            lock.unlock();
+            try {
+                long count = redisson.getAtomicLong("count").get();
+                Thread.sleep(7_000);
+                redisson.getAtomicLong("count").set(count + 1);
+            } finally {
+                lock.unlock();
+            }
             redisson.shutdown();
         });
         sim.run();

@@ -103,6 +103,7 @@ class RedisGuardsTest {
                 .isEqualTo("+PONG\r\n-ERR Protocol error: invalid bulk length\r\n");
     }
 
+    @SuppressWarnings("AddressSelection") // a machine has one address
     private static String exchange(String request) throws IOException {
         try (Socket socket = new Socket("redis", 6379)) {
             socket.getOutputStream().write(request.getBytes(UTF_8));

@@ -128,7 +128,8 @@ final class ExpiredLocks implements CauseFinder {
         for (Event event : events) {
             if (event.subject() != machine) {
                 continue;
-            } else if (event.kind().equals("pause")) {
+            }
+            if (event.kind().equals("pause")) {
                 start = start < 0 ? event.time() : start;
             } else if (event.kind().equals("resume") && start >= 0 && start <= time && time <= event.time()) {
                 return new Pause(start, event.time());

@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ServerException;
 import dev.ariadne.sim.machine.Machine;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +91,10 @@ public final class Redis {
             throw new IllegalArgumentException("A Redis command needs a name, as in command(\"GET\", \"key\").");
         }
         Command command = Command.of(words);
-        Reply reply = STREAMING.contains(command.name()) ? null : bridge.call(server -> server.executeForTest(command));
+        Reply reply = STREAMING.contains(command.name())
+                ? null
+                : bridge.call(server -> Optional.ofNullable(server.executeForTest(command)))
+                        .orElse(null);
         if (reply == null) {
             throw new IllegalArgumentException(
                     "The test cannot wait for the replies to " + command + ". Send this command from a client.");
