@@ -16,7 +16,7 @@ final class Cases {
         System.out.println(name + ": " + outcome);
     }
 
-    /** Runs something on another thread a little later. */
+    /** Runs an action on another thread after a short delay. */
     static Thread later(Callable<?> call) {
         Thread thread = new Thread(() -> {
             try {

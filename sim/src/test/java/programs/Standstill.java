@@ -49,7 +49,7 @@ final class Standstill {
         other.join();
     }
 
-    /** Has an initialiser that needs that of {@link Second}, which needs this one. */
+    /** Its static initializer needs that of {@code Second}, which in turn needs this class. */
     private static final class First {
         static final Integer VALUE = after(() -> Second.VALUE);
     }

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to a file or to directory entries, with its time and the result of the first sync after it. That sync
- * decides the change: it either makes the change durable or fails.
+ * A change to a file or to directory entries. The first sync after the change <em>decides</em> it: the sync either
+ * makes the change durable or fails. A change is <em>settled</em> once it is durable and simulated time has passed that
+ * point, so that no crash can undo it.
  */
 abstract class Change {
     private static final long NEVER = Long.MAX_VALUE;
@@ -28,7 +29,7 @@ abstract class Change {
         return decidedAt == NEVER;
     }
 
-    /** Returns the time of the decision, which is far in the future if the change is undecided. */
+    /** Returns the time at which a sync covered this change, or a time far in the future if no sync has. */
     final long decidedAt() {
         return decidedAt;
     }
@@ -49,14 +50,16 @@ abstract class Change {
         }
     }
 
-    /** Writes the change back without a sync, if it is undecided and due by the given time. */
+    /**
+     * Makes the change durable without a sync, if no sync has covered it and its write-back is due by the given time.
+     */
     final void writeBack(DiskRules rules, long now) {
         if (isUndecided() && rules.writtenBackAt(end) <= now) {
             decidedAt = rules.writtenBackAt(end);
         }
     }
 
-    /** Undoes a decision that lies after a crash at the given time. */
+    /** Forgets the sync that covered this change, if that sync came after a crash at the given time. */
     final void undecideAfter(long time) {
         if (decidedAt > time) {
             decidedAt = NEVER;
@@ -83,12 +86,15 @@ abstract class Change {
         final long sizeAfter;
 
         /**
-         * Whether the change sets the length. A write that ends at the end of the file does, even if the length stays
-         * the same.
+         * Whether the change sets the file's length. A write that reaches the end of the file sets it, even if the
+         * length stays the same.
          */
         final boolean setsSize;
 
-        /** Whether the change holds stores to a mapping, which reach the page cache before the disk collects them. */
+        /**
+         * Whether the change consists of writes to a memory mapping. Those are in the page cache before the simulated
+         * disk notices them.
+         */
         boolean isStore;
 
         OfFile(

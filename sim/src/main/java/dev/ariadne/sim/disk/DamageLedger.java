@@ -10,10 +10,10 @@ import java.util.function.LongConsumer;
  * Tracks the corrupted bytes of a file, their original values, and the corruption that running code does not see yet.
  */
 final class DamageLedger {
-    /** The original values of the corrupted bytes, by position. Only settled data is included. */
+    /** The original values of the corrupted bytes, by position. It covers only data that is already durable. */
     private final TreeMap<Long, Byte> truth = new TreeMap<>();
 
-    /** In order of time. */
+    /** The corruption that running code cannot see yet, in order of time. */
     private final List<Unseen> unseen = new ArrayList<>();
 
     private record Unseen(long time, long position, byte becomes) {}

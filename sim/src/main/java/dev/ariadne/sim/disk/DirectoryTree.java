@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of all directories of a disk: the settled entries, the operations since then, and the entries that
- * running code sees. The operations form one sequence, as in a file system's journal, so a rename between directories
- * is atomic.
+ * Holds the entries of all directories of a disk. It keeps the entries that survive any crash, the operations since
+ * then, and the resulting entries that running code sees. The operations form one sequence, as in a file system's
+ * journal, so a rename between directories is atomic.
  */
 final class DirectoryTree {
     /** The root's ID, which is lower than that of every created node. */
@@ -19,7 +19,7 @@ final class DirectoryTree {
     final Folder root;
     private final List<Change.OfNames> changes = new ArrayList<>();
 
-    /** Changes before this index are decided. */
+    /** A sync has covered all changes before this index. */
     private int decided;
 
     DirectoryTree() {
@@ -86,7 +86,7 @@ final class DirectoryTree {
         return durable;
     }
 
-    /** Returns all files that have a visible or settled name, or may regain one, ordered by ID. */
+    /** Returns all files that have a name now or could have one after a crash, ordered by ID. */
     List<SimFile> files() {
         List<SimFile> files = new ArrayList<>();
         for (Node node : nodes().values()) {
@@ -121,7 +121,10 @@ final class DirectoryTree {
         }
     }
 
-    /** Returns either the visible or the settled files, by path. The paths have no leading slash. */
+    /**
+     * Returns either the files that programs see or those that survive any crash, by path. The paths have no leading
+     * slash.
+     */
     Map<String, SimFile> byPath(boolean certain) {
         TreeMap<String, SimFile> files = new TreeMap<>();
         addTo(files, "", root, certain);
@@ -197,8 +200,8 @@ final class DirectoryTree {
     }
 
     /**
-     * Decides all undecided operations up to the last one that concerns the node or had finished by {@code until}.
-     * Returns whether there were any.
+     * Syncs the pending directory operations, up to the last one that concerns the node or had finished by {@code
+     * until}. Returns whether there were any.
      */
     boolean sync(Node node, long until, long at, boolean held) {
         int limit = changes.size();
@@ -214,7 +217,7 @@ final class DirectoryTree {
         return any;
     }
 
-    /** Makes the given number of undecided operations durable from a time on, oldest first. */
+    /** Makes the given number of unsynced operations durable at the given time, oldest first. */
     void commit(int count, long at) {
         for (int limit = decided + count; decided < limit; decided++) {
             changes.get(decided).decide(at, true);
@@ -227,7 +230,10 @@ final class DirectoryTree {
         countDecided();
     }
 
-    /** Settles the operations that are durable at a time that no crash can precede any more. */
+    /**
+     * Merges the operations that are durable at the given time into the crash-proof state. The caller guarantees that
+     * no crash can happen earlier.
+     */
     void settle(long time) {
         int durable = durableChanges(time);
         changes.subList(0, durable).forEach(change -> apply(change, true));

@@ -11,20 +11,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines when the calls of a disk begin and end, and which faults affect them. Without a cursor, calls take no time
- * and no fault affects them.
+ * Determines when the calls of a disk begin and end, and which faults affect them. While no process is attached, calls
+ * take no time and no fault affects them.
  */
 final class DiskClock {
     private final World world;
     final DiskTiming timing;
     private final DiskFaults faults;
 
-    /** The running incarnation's cursor; null while disk calls take no time. */
+    /** The clock of the running process's current job; null while disk calls take no time. */
     private @Nullable Cursor cursor;
 
     private Draws latency;
 
-    /** The end of the last call. On a shared disk, only calls that others must wait for count. */
+    /** The end time of the last call. On a shared disk, this ignores calls that do not block other callers. */
     private long lastEnd;
 
     /** The end of the last sync on a shared disk. Syncs complete in order. */
@@ -58,7 +58,7 @@ final class DiskClock {
         cursor = null;
     }
 
-    /** Removes the cursor temporarily. Calls take no time until it is restored. */
+    /** Detaches the job's clock temporarily. Calls take no simulated time until it is restored. */
     @Nullable
     Cursor takeCursor() {
         Cursor taken = cursor;
@@ -76,7 +76,7 @@ final class DiskClock {
         lastSyncEnd = time;
     }
 
-    /** Returns the time at which the calling job began. Calls without a cursor count as later than everything else. */
+    /** Returns the time at which the calling job began. A call from outside a job counts as later than all jobs. */
     long begun() {
         Cursor running = cursor;
         return running == null ? Long.MAX_VALUE : running.begun();

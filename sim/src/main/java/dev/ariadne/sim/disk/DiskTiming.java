@@ -18,7 +18,10 @@ public record DiskTiming(
         long syncNanos,
         double spikeChance,
         long spikeNanos) {
-    /** A solid-state disk: writes into the page cache 10 µs, syncs 0.2 to 0.4 ms, one in fifty up to 10 ms longer. */
+    /**
+     * A solid-state disk. A write to the page cache takes 10 µs. A sync takes 0.2 to 0.4 ms, and one sync in fifty
+     * takes up to 10 ms longer.
+     */
     public static final DiskTiming SSD = new DiskTiming(5_000, 5_000, 7_000, 500, 200_000, 0.02, 10_000_000);
 
     public DiskTiming {

@@ -81,7 +81,7 @@ abstract class FaultWindow implements DiskFault {
     /** Forgets the calls that start at or after the given time, because a crash undid them. */
     void undoFrom(long time) {}
 
-    /** Affects a number of calls of a kind. */
+    /** A fault that affects a limited number of calls of one kind. */
     static final class Counted extends FaultWindow {
         final Kind kind;
         final DiskCall call;

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage medium at one instant, and the corruption of its sectors. Only sectors at rest are eligible: those that
- * are settled, and that no write in flight will replace.
+ * The storage medium at one instant, and the corruption of its sectors. A sector can be corrupted only if it is durable
+ * and no write in flight will replace it.
  *
  * <p>The data of a file's last sync is exempt. Corruption there is indistinguishable from an unacknowledged write that
  * a power loss tore (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018), so a storage
@@ -26,7 +26,7 @@ final class Medium {
     /** Ordered by file name, then by position. */
     private final List<Sector> sectors = new ArrayList<>();
 
-    /** @param complete selects the names that files get only once they are complete */
+    /** @param complete matches the names of files that are complete, because the program renames them after writing */
     Medium(DirectoryTree names, Predicate<String> complete, long time) {
         this.time = time;
         for (Map.Entry<String, SimFile> entry : names.byPath(true).entrySet()) {

@@ -17,7 +17,7 @@ abstract class Node {
     /** The extended attributes. Like times and permissions, they survive a power failure. */
     ImmutableSortedMap<String, byte[]> userAttributes = ImmutableSortedMap.of();
 
-    /** The stamps before each call that a crash may still undo, in order of time. */
+    /** The previous times and permissions for each call that a crash may still undo, in order of time. */
     private List<Before> before = List.of();
 
     private record Before(long end, Stamps stamps) {}
@@ -41,7 +41,10 @@ abstract class Node {
         return stamps;
     }
 
-    /** Sets the stamps in a call that ends at {@code end}. No crash can precede {@code now} any more. */
+    /**
+     * Sets the times and permissions in a call that ends at {@code end}. No crash can happen before {@code now} any
+     * more.
+     */
     final void stamp(long now, long end, Stamps next) {
         if (before.isEmpty()) {
             before = new ArrayList<>();
@@ -51,7 +54,7 @@ abstract class Node {
         stamps = next;
     }
 
-    /** Undoes the stamps of calls that had not finished at the time of a crash. */
+    /** Undoes the changes of times and permissions by calls that had not finished at the time of a crash. */
     final void unstampAfter(long time) {
         for (int i = before.size() - 1; i >= 0 && before.get(i).end > time; i--) {
             stamps = before.get(i).stamps;

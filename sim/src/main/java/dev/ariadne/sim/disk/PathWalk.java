@@ -38,7 +38,7 @@ final class PathWalk {
 
     private int links;
 
-    /** Whether directories on the way need the search permission, and names a legal length. */
+    /** Whether to check the search permission of each directory on the path, and the length of each name. */
     private boolean isChecked;
 
     private record Step(String name, Folder folder) {}

@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a file: the certain (settled) data, which survives any crash, the ordered changes since then, and the
- * visible data, which is the certain data with all changes applied.
+ * The contents of a file. It consists of the <em>certain</em> data, which survives any crash, and an ordered list of
+ * later changes. Programs see the <em>visible</em> data, which is the certain data with all changes applied.
  */
 final class SimFile extends Node {
     static final int SECTOR = 512;
@@ -23,17 +23,17 @@ final class SimFile extends Node {
     private long size;
 
     /**
-     * The data that survives any crash. Bytes from {@link #certainSize} on are arbitrary until a durable length covers
-     * them.
+     * The data that survives any crash. Bytes from {@link #certainSize} on are undefined until the file's durable
+     * length has grown to include them.
      */
     private SparseBytes certain = new SparseBytes();
 
     private long certainSize;
 
-    /** The unsettled changes, in order of time. Those that a sync has decided come first. */
+    /** The changes that a crash could still undo, in order of time. Those that a sync has covered come first. */
     private List<Change.OfFile> changes = new ArrayList<>();
 
-    /** Changes before this index are decided. */
+    /** A sync has covered all changes before this index. */
     private int decided;
 
     /** The number of changes at the end of {@link #changes} that {@link #takeNewChanges} has not returned yet. */
@@ -42,10 +42,10 @@ final class SimFile extends Node {
     /** The file's corrupted bytes. */
     private DamageLedger ledger = new DamageLedger();
 
-    /** The offset of the first byte that the last sync made certain. */
+    /** The offset of the first byte that the last sync made durable. */
     private long tail;
 
-    /** The time at which the changes of that sync were decided. */
+    /** The time at which the last sync made its changes durable. */
     private long tailDecidedAt;
 
     /** The memory of the file's mappings; null if it has none. */
@@ -73,8 +73,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Returns the file as it would be settled at a time on an uncorrupted medium, or this object if there is no
-     * difference. Only {@link #readCertain} is meaningful on the result.
+     * Returns the data that would survive any crash at the given time, without corruption. The result is this object if
+     * that equals the current certain data. Only {@link #readCertain} is meaningful on the result.
      */
     SimFile settledAt(long time) {
         boolean settles = !changes.isEmpty()
@@ -93,7 +93,7 @@ final class SimFile extends Node {
         return copy;
     }
 
-    /** Fills the buffer with certain data, starting at a position within {@link #certainSize}. */
+    /** Fills the buffer with data that survives any crash, starting at a position below {@link #certainSize}. */
     void readCertain(long position, ByteBuffer into) {
         certain.read(position, into, into.remaining());
     }
@@ -103,7 +103,7 @@ final class SimFile extends Node {
         return !changes.isEmpty();
     }
 
-    /** Returns whether a sync has decided a change that is not settled yet. */
+    /** Returns whether a sync has covered a change that has not yet been merged into the certain data. */
     boolean isDecided() {
         return decided > 0;
     }
@@ -157,7 +157,10 @@ final class SimFile extends Node {
         }
     }
 
-    /** Turns the stores to the mapped pages of a range into changes at the given time. Returns whether there were any. */
+    /**
+     * Turns the program's writes to the memory-mapped pages of a range into file changes at the given time. Returns
+     * whether there were any.
+     */
     boolean collect(long from, long to, long time) {
         SharedMemory mapped = memory;
         int before = changes.size();
@@ -177,7 +180,7 @@ final class SimFile extends Node {
         add(change);
     }
 
-    /** Returns the space that the file takes. Holes count only within its first GiB. */
+    /** Returns the disk space that the file uses. Holes use space only within the file's first GiB. */
     long allocated() {
         return Math.min(size, SparseBytes.NEAR_BYTES) + visible.farBytes();
     }
@@ -196,7 +199,7 @@ final class SimFile extends Node {
         return Long.MIN_VALUE;
     }
 
-    /** Decides all undecided changes. Returns whether there were any. */
+    /** Records the result of a sync in all changes that no sync has covered yet. Returns whether there were any. */
     boolean sync(long at, boolean held) {
         boolean any = decided < changes.size();
         for (; decided < changes.size(); decided++) {
@@ -214,7 +217,10 @@ final class SimFile extends Node {
         return decided > before;
     }
 
-    /** Settles the changes that are durable at a time that no crash can precede any more. */
+    /**
+     * Merges the changes that are durable at the given time into the certain data. The caller guarantees that no crash
+     * can happen earlier.
+     */
     void settle(long time) {
         int durable = 0;
         while (durable < changes.size() && changes.get(durable).isDurableAt(time)) {
@@ -231,8 +237,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Like {@link #settle}, after a failed sync. The affected sectors become certain one by one, as later writes
-     * replace them.
+     * Like {@link #settle}, after a failed sync. Each affected sector becomes durable only when a later write replaces
+     * it.
      */
     private void settleAroundDoomed(long time) {
         int limit = changes.size();
@@ -335,7 +341,7 @@ final class SimFile extends Node {
                 limit == sizeAfter);
     }
 
-    /** Applies a power loss, after {@link #undoAfter}: chooses the surviving changes and makes them certain. */
+    /** Applies a power loss, after {@link #undoAfter}. It chooses the changes that survive, and makes them durable. */
     void losePower(long time, Survival survival) {
         SectorIndex sectors = new SectorIndex(changes, certain);
         int[] count = new int[sectors.size()];
@@ -400,24 +406,24 @@ final class SimFile extends Node {
 
     // Corruption.
 
-    /** Tracks the lowest offset among the changes that the last sync made certain. */
+    /** Tracks the lowest offset among the changes that the last sync made durable. */
     private void noteTail(Change.OfFile change) {
         boolean isNewSync = change.decidedAt() > tailDecidedAt;
         tail = isNewSync && change.bytes != null ? change.offset : Math.min(tail, change.offset);
         tailDecidedAt = change.decidedAt();
     }
 
-    /** Like {@link #noteTail}, for a change that became certain without a sync of its own. */
+    /** Like {@link #noteTail}, for a change that became durable without a sync of its own. */
     private void lowerTail(Change.OfFile change) {
         tail = Math.min(tail, change.offset);
     }
 
-    /** Returns the offset of the first byte that the last sync made certain. */
+    /** Returns the offset of the first byte that the last sync made durable. */
     long tail() {
         return tail;
     }
 
-    /** Returns whether a sector is certain, and no change up to the given time will replace it. */
+    /** Returns whether a sector is durable, and no change up to the given time will replace it. */
     boolean isAtRest(long sector, long time) {
         for (Change.OfFile change : changes) {
             if (change.start <= time && change.firstSector() <= sector && sector < change.sectorLimit()) {
@@ -427,7 +433,7 @@ final class SimFile extends Node {
         return true;
     }
 
-    /** Returns the certain byte on the medium, which may be corrupted. */
+    /** Returns the durable byte on the medium, which may be corrupted. */
     byte certain(long position) {
         return certain.at(position);
     }

@@ -14,7 +14,7 @@ final class Transfers {
     private final DiskCalls calls;
     private final DiskClock clock;
 
-    /** Selects the names that files get only once they are complete. */
+    /** Matches the names of files that are complete, because the program renames them after writing. */
     Predicate<String> complete = name -> false;
 
     Transfers(DiskCalls calls) {

@@ -113,7 +113,7 @@ final class SimFileChannel extends FileChannel {
         checkBuffer(from, position, false);
         return call(() -> {
             if (open.mode.appends()) {
-                return open.writeNext(from); // Linux appends in this case
+                return open.writeNext(from); // Linux ignores the position if the file was opened for appending
             }
             int count = open.file.write(position, from);
             open.file.sync(open.mode.sync());
@@ -157,7 +157,7 @@ final class SimFileChannel extends FileChannel {
             file.checkWritable();
         }
         long done = 0;
-        // Measured first, since the target may append to this same file.
+        // Compute the count first, because the target may append to this same file.
         long there = Math.min(count, size() - position);
         while (done < there) {
             ByteBuffer some = ByteBuffer.allocate((int) Math.min(there - done, TRANSFER_MAX));

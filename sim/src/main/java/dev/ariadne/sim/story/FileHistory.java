@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that a program had performed on a file, and on its name, when a loss struck. */
+/** The operations that a program had performed on a file and its directory entry before the file lost data. */
 final class FileHistory {
     /** The writes since the last sync, in order. */
     final List<Activity> unsynced = new ArrayList<>();

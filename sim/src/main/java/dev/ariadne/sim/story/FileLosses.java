@@ -80,7 +80,7 @@ final class FileLosses {
         return kind == Kind.LOST_DATA || kind == Kind.LOST_NAME || kind == Kind.LOST_BUFFER;
     }
 
-    // Whether anything noticed the loss.
+    // The following methods find out whether the program or the test noticed the loss.
 
     /** Returns the program's first read of the file after the loss, or else its first look at the file's attributes or directory. */
     private static @Nullable Activity firstLook(Activity loss, List<Activity> looks) {
@@ -258,7 +258,7 @@ final class FileLosses {
                         + Sentences.count(loss.bytes(), "byte") + " for " + path + " still in an unflushed buffer."));
     }
 
-    // Whether the loss mattered.
+    // The following methods collect evidence that the loss caused the failure.
 
     private void addExcerpt(String excerpt, List<Activity> lostWrites) {
         finding.score(
@@ -274,7 +274,8 @@ final class FileLosses {
 
     /**
      * @param first the first operation that was lost
-     * @param wasAboutToBeSaved whether the program was on its usual way to sync or flush, as a correct program often is
+     * @param wasAboutToBeSaved whether the program would soon have synced or flushed the data, in which case the loss
+     *     is probably not a bug
      */
     private void addConsequences(Activity first, boolean wasAboutToBeSaved, @Nullable Activity look) {
         List<Activity> responses = run.after(first)

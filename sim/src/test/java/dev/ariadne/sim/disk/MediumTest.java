@@ -34,7 +34,7 @@ class MediumTest {
         return file;
     }
 
-    /** Ends the job and begins the next one, which sees all earlier corruption. */
+    /** Ends the current disk job and begins the next one, which sees all earlier corruption. */
     private void nextJob() {
         rig.catchUp();
         long now = rig.now();

@@ -20,7 +20,7 @@ final class NaiveNames {
         final long end;
         final Map<String, Long> picture;
 
-        /** The directories and files that it concerns. */
+        /** The directories and files that the operation affects. */
         final Set<Long> concerned;
 
         long decidedAt = NEVER;
@@ -100,7 +100,9 @@ final class NaiveNames {
         steps.add(new Step(end, next, concerned));
     }
 
-    /** Syncs the node at a path. This decides all undecided operations up to the last one that concerns the node. */
+    /**
+     * Syncs the node at a path. This makes all pending operations durable, up to the last one that affects the node.
+     */
     void sync(long start, long end, String path, boolean failed) {
         long synced = visible().get(path);
         int limit = steps.size();
