@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -150,7 +151,8 @@ public final class ParallelRuns<R> {
 
     private void deliverWaiting() {
         while (!isOver && waiting.containsKey(delivered)) {
-            waiting.remove(delivered++).action().run();
+            Delivery result = Objects.requireNonNull(waiting.remove(delivered++));
+            result.action().run();
             isOver |= delivered == count;
             if (!isOver) {
                 ahead.release();
