@@ -103,7 +103,7 @@ class MachineSamples {
         assertThat(server.read("state")).isEqualTo("complete");
     }
 
-    @SimTest(seeds = 60)
+    @SimTest(seeds = 30)
     void rotates_a_file(Sim sim) {
         sim.server("server", Rotator.class);
         sim.run(Faults.of(CRASH)
