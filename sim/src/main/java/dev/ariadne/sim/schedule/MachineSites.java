@@ -3,7 +3,7 @@ package dev.ariadne.sim.schedule;
 import dev.ariadne.sim.agent.CodeSite;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,8 @@ public final class MachineSites {
     /** The sites in the order in which they were first reached. */
     private final List<Site> reached = new ArrayList<>();
 
-    private final Map<String, Site> variants = new HashMap<>();
-    private final Map<String, Pending> pending = new HashMap<>();
+    private final Map<String, Site> variants = new LinkedHashMap<>();
+    private final Map<String, Pending> pending = new LinkedHashMap<>();
 
     MachineSites(Schedule schedule, int machine) {
         this.schedule = schedule;

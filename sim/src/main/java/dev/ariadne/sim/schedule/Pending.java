@@ -1,8 +1,8 @@
 package dev.ariadne.sim.schedule;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,10 +10,10 @@ import java.util.Set;
 /** The planned switches and the armed faults of one site on one machine. */
 final class Pending {
     /** The duration of each planned hold, by the number of its pass. */
-    final Map<Long, Long> holds = new HashMap<>();
+    final Map<Long, Long> holds = new LinkedHashMap<>();
 
     /** The numbers of the waits that end spuriously. */
-    final Set<Long> wakeUps = new HashSet<>();
+    final Set<Long> wakeUps = new LinkedHashSet<>();
 
     private final List<Trigger> triggers = new ArrayList<>();
 

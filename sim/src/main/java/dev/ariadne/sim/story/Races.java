@@ -3,8 +3,8 @@ package dev.ariadne.sim.story;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,10 +48,10 @@ final class Races {
     }
 
     private void collect(List<Activity> all) {
-        Map<String, ThreadId> firstHeld = new HashMap<>();
-        Map<ThreadId, Activity> last = new HashMap<>();
-        Set<ThreadId> shown = new HashSet<>();
-        Set<ThreadId> similar = new HashSet<>();
+        Map<String, ThreadId> firstHeld = new LinkedHashMap<>();
+        Map<ThreadId, Activity> last = new LinkedHashMap<>();
+        Set<ThreadId> shown = new LinkedHashSet<>();
+        Set<ThreadId> similar = new LinkedHashSet<>();
         for (Activity hold : all) {
             if (hold.kind() == Kind.HOLD) {
                 ThreadId thread = ThreadId.of(hold);
@@ -144,7 +144,7 @@ final class Races {
 
     /** Selects the steps for the table: those around the main switch, and only those on the same field or lock if there is a conflict. */
     private List<Activity> rows(Activity main, Optional<Conflict> conflict) {
-        Set<String> targets = new HashSet<>(Set.of(main.target()));
+        Set<String> targets = new LinkedHashSet<>(Set.of(main.target()));
         conflict.ifPresent(found -> targets.add(found.other().target()));
         stepBefore(main).ifPresent(step -> targets.add(step.target()));
         List<Activity> rows = steps.stream()
