@@ -42,6 +42,7 @@ public record Cause(
         RACE,
         LOST_UPDATE,
         EXPIRED_LOCK,
+        DUAL_WRITE,
     }
 
     public Cause {

@@ -128,7 +128,7 @@ final class LostCommits implements CauseFinder {
     }
 
     /** Returns the writes without their values. */
-    private static List<String> shape(Transaction transaction) {
+    static List<String> shape(Transaction transaction) {
         return tokens(transaction)
                 .map(token -> token.isLiteral() ? "?" : token.text())
                 .toList();

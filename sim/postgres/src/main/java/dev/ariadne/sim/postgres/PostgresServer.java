@@ -45,6 +45,7 @@ final class PostgresServer implements RealServer {
         trace.decode(bridge.machine().id(), PORT, SqlDecoder::new);
         trace.attach(new LostUpdates(history));
         trace.attach(new LostCommits(history, bridge.machine().id()));
+        trace.attach(new DualWrites(history, bridge.machine().id()));
     }
 
     /** Adds a machine whose server starts from a copy of the given cluster. */
