@@ -23,7 +23,9 @@ final class GeneratedClasses {
     /** The generated classes that are defined under their own names. */
     private final Set<String> unaliased = ConcurrentHashMap.newKeySet();
 
-    private volatile int generation;
+    /** Changes only between two processes, when no thread uses the space. */
+    private int generation;
+
     private int total;
 
     GeneratedClasses(ProgramSource program) {

@@ -37,7 +37,7 @@ public final class Relay {
     /** The thread that runs the world's events while {@link #isMoved} is set. */
     private @Nullable SimThread moved;
 
-    private final BooleanSupplier isBreak = () -> isOpen;
+    private final BooleanSupplier isBreak = this::hasGivenTurn;
     private final Predicate<BooleanSupplier> asDriver = this::evaluateAsDriver;
 
     /** Set by {@link #recall}: the next thread that yields returns control to the driver. */
@@ -109,6 +109,10 @@ public final class Relay {
             moved = null;
             isMoved = false;
         }
+    }
+
+    private boolean hasGivenTurn() {
+        return isOpen;
     }
 
     private boolean evaluateAsDriver(BooleanSupplier condition) {

@@ -90,6 +90,7 @@ public final class Names {
 
     /** @deprecated use {@link #mayBeUnstable} */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static boolean isHidden(Class<?> type) {
         return type.isHidden() && Guest.isHere();
     }
