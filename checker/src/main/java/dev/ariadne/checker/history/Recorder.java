@@ -168,6 +168,9 @@ public final class Recorder {
         if (transaction.isAborted()) {
             result = new Result<>(Outcome.FAIL, null, result.exception());
         }
+        if (result.outcome() != Outcome.UNKNOWN) {
+            setInput(id, transaction.steps());
+        }
         finish(id, result, result.ok() ? operation(id).input() : null);
         return result;
     }

@@ -30,6 +30,13 @@ public final class Transaction {
     static final String FUNCTION = "txn";
 
     private final List<List<?>> steps = new ArrayList<>();
+
+    /**
+     * The steps while the outcome is unknown. As in Jepsen, their reads have no results. Otherwise the checker would hold a transaction that
+     * may have aborted to the rules for committed ones, and would take a read of its own write as proof of its commit.
+     */
+    private final List<List<?>> provisional = new ArrayList<>();
+
     private final Consumer<List<?>> listener;
     private boolean aborted;
 
@@ -67,8 +74,18 @@ public final class Transaction {
     }
 
     private void add(String function, Object key, @Nullable Object value) {
-        steps.add(Collections.unmodifiableList(
-                Arrays.asList(new Keyword(function), RecordedValues.copyOf(key), RecordedValues.copyOf(value))));
-        listener.accept(List.copyOf(steps));
+        steps.add(step(function, key, value));
+        provisional.add(step(function, key, function.equals("r") ? null : value));
+        listener.accept(List.copyOf(provisional));
+    }
+
+    private static List<?> step(String function, Object key, @Nullable Object value) {
+        return Collections.unmodifiableList(
+                Arrays.asList(new Keyword(function), RecordedValues.copyOf(key), RecordedValues.copyOf(value)));
+    }
+
+    /** Returns all steps with their results, for a transaction whose outcome is known. */
+    List<List<?>> steps() {
+        return List.copyOf(steps);
     }
 }
