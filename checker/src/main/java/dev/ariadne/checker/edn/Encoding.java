@@ -65,8 +65,8 @@ record Encoding(InputStream in, Charset charset) {
     }
 
     /**
-     * Without a byte order mark, the position of a zero byte reveals UTF-16, because a history begins with an ASCII
-     * character.
+     * Detects the charset. A history begins with an ASCII character, so UTF-16 without a byte order mark can be
+     * recognised by the position of a zero byte.
      */
     private static Charset charset(byte[] bytes) {
         if (startsWith(bytes, 0, 0xff, 0xfe) || (bytes.length > 1 && bytes[0] != 0 && bytes[1] == 0)) {

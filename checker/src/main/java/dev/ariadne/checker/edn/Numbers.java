@@ -20,7 +20,7 @@ final class Numbers {
 
     private Numbers() {}
 
-    /** Returns whether the marked word is an integer that certainly fits into a long. */
+    /** Returns whether the text read since the mark is an integer that certainly fits into a long. */
     static boolean isShortInteger(TextSource text) {
         int length = text.marked();
         int first = length > 1 && text.marked(0) == '-' ? 1 : 0;
@@ -35,7 +35,7 @@ final class Numbers {
         return true;
     }
 
-    /** Parses the marked word, which must satisfy {@link #isShortInteger}. */
+    /** Parses the text read since the mark, which must satisfy {@link #isShortInteger}. */
     static long shortInteger(TextSource text) {
         boolean negative = text.marked(0) == '-';
         long value = 0;

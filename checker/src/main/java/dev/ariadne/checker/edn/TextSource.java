@@ -96,7 +96,9 @@ public final class TextSource {
         return new String(buffer, at, Math.min(limit - at, AHEAD_MAX));
     }
 
-    /** Returns whether the text begins with a non-empty JSON object, or with an array that starts with one. */
+    /**
+     * Returns whether the text begins with a non-empty JSON object, or with an array that starts with such an object.
+     */
     public boolean startsLikeJson() {
         int i = afterBlanks(0);
         if (ahead(i) == '[') {
@@ -167,8 +169,8 @@ public final class TextSource {
     }
 
     /**
-     * Returns the text since the mark as a shared string, without its {@code first} leading and {@code last} trailing
-     * characters.
+     * Returns the text since the mark as a shared string. The first {@code first} characters and the last {@code last}
+     * characters are removed.
      */
     String word(ValueCache recent, int first, int last) {
         return recent.string(buffer, mark + first, at - last);
@@ -183,7 +185,7 @@ public final class TextSource {
         mark = -1;
     }
 
-    /** Returns the packed line and column of the next character, for {@link #error}. */
+    /** Returns the line and column of the next character, packed into one number for {@link #error}. */
     long position() {
         return position(line, base + at - lineStart + 1);
     }

@@ -9,8 +9,8 @@ import java.util.Set;
  * Assigns process numbers to the clients of a {@link Recorder}.
  *
  * <p>A process runs one operation at a time, and an indeterminate operation may still be running. A client therefore
- * continues under a new process number after an indeterminate operation. The first process of client n is n. All other
- * processes have negative numbers, which cannot collide with client numbers.
+ * continues under a new process number after an indeterminate operation. The first process of client n has the number
+ * n. All other processes have negative numbers, which cannot collide with client numbers.
  */
 final class ClientProcesses {
     private final Map<Object, Long> idle = new LinkedHashMap<>();

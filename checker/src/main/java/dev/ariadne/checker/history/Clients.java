@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns process numbers to the clients in a file. A non-negative integer is its own number, and a name gets an unused
- * negative number.
+ * Assigns process numbers to the clients in a file. A client that is identified by a non-negative integer keeps that
+ * number. A named client gets an unused negative number.
  */
 final class Clients {
     private static final Pattern SHORT_INTEGER = Pattern.compile("0|[1-9][0-9]{0,17}");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An immutable list of operations in order of invocation. */
 public final class History {
-    /** Invariant: invocation events strictly increase. */
+    /** The operations. Invariant: each has a higher invocation event number than the operation before it. */
     private final List<Operation> operations;
 
     /** Whether the history is not empty and all operations have the same key. */

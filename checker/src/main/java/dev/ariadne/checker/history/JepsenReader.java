@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * {"process":0,"type":"ok","f":"write","value":7,"time":3400,"index":1,"key":"x"}
  * }</pre>
  *
- * <p>Events of the nemesis or of process nil are numbered but are not operations. Neither is an {@code info} event of a
- * named process without an open operation. If only the completion has the argument, as for a dequeue, the argument is
- * taken from there. Malformed input causes an {@link EdnException} with the line and column.
+ * <p>Events of the nemesis or of process nil are numbered but are not operations. The same applies to an {@code info}
+ * event of a named process that has no open operation. If only the completion has the argument, as for a dequeue, the
+ * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column.
  */
 public final class JepsenReader {
     /** An operation that has not completed. {@code paired} is true if its key was part of its value. */

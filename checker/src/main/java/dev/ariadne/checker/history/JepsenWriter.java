@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Writes a history in Jepsen's format, with one EDN map per event and line. Events are renumbered without gaps, and
  * operations with a key have values {@code [key value]}.
  *
- * <p>{@link JepsenReader}, Jepsen, Knossos and Elle can read the result. For the last three, call
- * {@link History#withClientsRenumbered} first.
+ * <p>{@link JepsenReader}, Jepsen, Knossos and Elle can read the result. Before writing a history for Jepsen, Knossos
+ * or Elle, call {@link History#withClientsRenumbered} first.
  */
 public final class JepsenWriter {
     private static final Pattern KEYWORD = Pattern.compile("[a-zA-Z][a-zA-Z0-9.*+!_?<>=-]*");

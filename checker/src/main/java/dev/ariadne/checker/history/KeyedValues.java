@@ -20,9 +20,10 @@ public final class KeyedValues {
 
     /**
      * Returns whether the values are evidently pairs of key and value. That requires all values to be pairs, and at
-     * least one operation that would make no sense on a single object. Such an operation is a read invoked with {@code
-     * [key nil]}, a transaction {@code [key steps]}, or a compare-and-set {@code [key [from to]]} whose key is not a
-     * value that a register of pairs could hold.
+     * least one operation that would make no sense on a single object. There are three such operations. The first is a
+     * read invoked with {@code [key nil]}, and the second is a transaction {@code [key steps]}. The third is a
+     * compare-and-set {@code [key [from to]]}, unless {@code key} could be the expected value of a register that holds
+     * pairs.
      *
      * @param initial the object's initial value, or null
      */

@@ -4,7 +4,8 @@ import dev.ariadne.checker.edn.EdnWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation of a named client. This is a subclass so that the many histories without names need no memory for them.
+ * An operation of a named client. This is a subclass so that operations without a client name, which are the common
+ * case, need no field for it.
  */
 final class NamedOperation extends Operation {
     private final Object name;

@@ -129,8 +129,8 @@ public sealed class Operation permits NamedOperation {
     }
 
     /**
-     * Returns the event before which the operation must have taken effect, or {@code Integer.MAX_VALUE} unless it
-     * succeeded.
+     * Returns the event before which a successful operation must have taken effect. For any other operation, returns
+     * {@code Integer.MAX_VALUE}.
      */
     public int deadline() {
         return ok() ? completedEvent : Integer.MAX_VALUE;

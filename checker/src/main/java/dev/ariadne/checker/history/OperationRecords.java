@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts records that hold both a call and its return, such as porcupine's {@code Operation}, into pairs of events.
- * Common names for each member are recognised, and the input and output may be nested objects.
+ * Each member of a record may have any of several common names, and the input and output may be nested objects.
  *
  * <p>An operation is indeterminate if it has no return, or if its status is neither success nor failure. A client whose
  * operations overlap counts as several clients.
@@ -191,7 +191,7 @@ final class OperationRecords {
         return lane == 0 ? base : name + "/" + (lane + 1);
     }
 
-    /** Normalizes a member's name by removing its namespace, separators and capitals. */
+    /** Normalizes a member's name by removing its namespace and separators and converting it to lower case. */
     static String normal(@Nullable Object field) {
         String name = String.valueOf(RawEvent.name(field));
         return name.replaceAll("^.*/|[_-]", "").toLowerCase(Locale.ROOT);

@@ -6,8 +6,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history of {@code put}, {@code append} and {@code get} on strings in the log format of porcupine's key-value
- * tests:
+ * Writes a history of string operations ({@code put}, {@code append} and {@code get}) in the log format of porcupine's
+ * key-value tests:
  *
  * <pre>{@code {:process 3, :type :invoke, :f :append, :key "7", :value "x 3 0 y"}}</pre>
  *

@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
  * RecordedValues#copyOf} describes. All methods are thread-safe, and the order of the calls is the order of the events.
  */
 public final class Recorder {
-    /** A request whose response has no value. It is acknowledged if it returns, and must throw otherwise. */
+    /**
+     * A request whose response has no value. A normal return means that the request was acknowledged. In all other
+     * cases, the action must throw.
+     */
     @FunctionalInterface
     public interface Action {
         void run() throws Exception;
@@ -65,7 +68,7 @@ public final class Recorder {
 
     // No user code runs while this object's monitor is held, so a simulated thread is never suspended inside it.
 
-    /** Indexed by id. An operation is {@code UNKNOWN} until it completes. */
+    /** The operations, indexed by id. An operation's outcome is {@code UNKNOWN} until it completes. */
     private final List<Operation> operations = new ArrayList<>();
 
     private final ClientProcesses processes = new ClientProcesses();
@@ -84,7 +87,10 @@ public final class Recorder {
         this.clock = nanoClock;
     }
 
-    /** Declares that an operation that throws this type of exception has had no effect and never will. Returns this recorder. */
+    /**
+     * Treats an operation as failed if it throws this type of exception. A failed operation has had no effect and never
+     * will. Returns this recorder.
+     */
     public Recorder treatAsFailed(Class<? extends Exception> type) {
         return treatAsFailedIf(type::isInstance);
     }
@@ -148,7 +154,7 @@ public final class Recorder {
         return result;
     }
 
-    /** Records an operation of any model that has no output, such as {@code "enqueue"}. */
+    /** Records an operation that has no output, such as {@code "enqueue"}. It works with any model. */
     public Result<@Nullable Void> run(Object client, String function, @Nullable Object input, Action action) {
         return run(client, null, function, input, action);
     }

@@ -13,8 +13,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts events by time. Among events with the same time, the invocations and completions of one process alternate, and
- * operations of different processes overlap as much as possible. Equal timestamps must not imply an order.
+ * Sorts events by time. Equal timestamps must not imply an order between processes. Events with the same time are
+ * therefore arranged so that operations of different processes overlap as much as possible, while each process still
+ * alternates between invocations and completions.
  */
 final class SortedEvents implements EventSource {
     private final EventSource source;

@@ -8,7 +8,7 @@ final class TimestampCheck {
     private long latest = Long.MIN_VALUE;
     private int backwards;
 
-    /** The largest backward step. */
+    /** The largest amount by which a timestamp went backwards. */
     private long most;
 
     /** Returns the event's time, or {@link Moment#NO_TIME}. */

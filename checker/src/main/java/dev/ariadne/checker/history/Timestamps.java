@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Timestamps {
     private static final double NANOS = 1e9;
 
-    /** A time since 1970 is below this value in seconds, and above it in milliseconds. */
+    /** A time since 1970 is interpreted as seconds if it is below this value, and otherwise as milliseconds. */
     private static final double SECONDS_MAX = 9e9;
 
     private Timestamps() {}

@@ -40,7 +40,10 @@ public final class Transaction {
     private final Consumer<List<?>> listener;
     private boolean aborted;
 
-    /** The listener receives all steps after each new one, so that they are in the history even if the thread is killed. */
+    /**
+     * Creates a transaction. After each new step, the listener receives all steps so far, so that they are in the
+     * history even if the thread is killed.
+     */
     Transaction(Consumer<List<?>> listener) {
         this.listener = listener;
     }

@@ -34,7 +34,7 @@ public final class Knossos {
     }
 
     /**
-     * Returns an engine that runs both searches on two threads, and takes the verdict of the one that needs fewer
+     * Returns an engine that runs both searches on two threads. It uses the verdict of the search that needs fewer
      * steps.
      */
     public static Engine competition() {

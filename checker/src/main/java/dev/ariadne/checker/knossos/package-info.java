@@ -10,7 +10,7 @@
  *   <li>States are discovered during the search, not enumerated in advance, so a model may have any number of them.
  *   <li>A search checks its limit before each step instead of polling, so it stops immediately.
  *   <li>The competition counts steps, not seconds, so its result is the same on every computer.
- *   <li>A crashed dequeue without a value takes the first element, and does not make a history invalid.
+ *   <li>A crashed dequeue that has no recorded value removes the first element. It does not make a history invalid.
  * </ul>
  */
 @Internal

@@ -89,9 +89,9 @@ final class InitialStates {
     }
 
     /**
-     * Returns a set that initially holds the elements common to all reads. An element that is never removed was either
-     * present throughout or need not have been present initially. This does not hold for an element that is removed, or
-     * whose operations report whether they changed the set, so such histories are rejected.
+     * Returns a set that initially holds the elements common to all reads. This is sufficient, because any other
+     * element that is never removed need not have been present initially. The argument does not hold if an element is
+     * removed, or if its operations report whether they changed the set, so such histories are rejected.
      */
     static Model<PersistentMap> set(ElementSet empty, ModelOptions options, List<Operation> operations) {
         Map<Object, Integer> seen = new LinkedHashMap<>();

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions a history that contains range reads. All keys within a range must be checked together. Only keys that
- * occur in some other operation count, because the rest are always empty. Joined keys are adjacent in sorted order, so
- * one pass over the sorted keys finds the partitions.
+ * Partitions a history that contains range reads. All keys within a range must be checked together. A key is considered
+ * only if an operation other than a range read uses it, because all other keys are always empty. Joined keys are
+ * adjacent in sorted order, so one pass over the sorted keys finds the partitions.
  */
 final class KeyJoin {
     private final KeyValue model;
@@ -21,7 +21,7 @@ final class KeyJoin {
     /** Maps every key that a range could contain to the group of adjacent keys with which it is checked. */
     private final NavigableMap<Object, Run> runs = new TreeMap<>(KeyRange.ORDER);
 
-    /** Adjacent keys that are checked together. {@code joined} is true if a range reads them. */
+    /** Adjacent keys that are checked together. {@code joined} is true if a range read covers them. */
     private static final class Run {
         final List<Object> keys = new ArrayList<>();
         boolean joined;

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code put v} and {@code write v} may return anything.
  *   <li>{@code get} and {@code read} return the value, or nil if the key is absent.
  *   <li>{@code delete} returns true if the key existed and false if it did not. Any other output is ignored.
- *   <li>{@code cas [from to]} returns true, or its own input as Jepsen's clients do, if it swapped. Otherwise it
- *       returns false or {@code [false actual]}. A nil {@code from} expects the key to be absent.
+ *   <li>{@code cas [from to]} returns true if it swapped. It may also return its own input in that case, as Jepsen's
+ *       clients do. Otherwise it returns false or {@code [false actual]}. A nil {@code from} expects the key to be
+ *       absent.
  *   <li>{@code range} has the key {@code [from to]}. It returns the entries from {@code from} (inclusive) to {@code to}
  *       (exclusive), as a map or a list of pairs. See {@link JoinedKeys}.
  * </ul>

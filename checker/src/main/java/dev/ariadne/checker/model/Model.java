@@ -29,8 +29,8 @@ public interface Model<S> {
     S step(S state, Operation operation);
 
     /**
-     * Returns true only if the operation never changes the state. False is always safe; true lets the search skip
-     * equivalent orders.
+     * Returns true only if the operation never changes the state. Returning false is always safe. Returning true lets
+     * the search skip equivalent orders.
      */
     default boolean readOnly(Operation operation) {
         return false;
@@ -65,7 +65,10 @@ public interface Model<S> {
         return null;
     }
 
-    /** Returns whether this model describes one key of many, so that values in a file are pairs {@code [key value]}. */
+    /**
+     * Returns whether this model describes a single key of a store with many keys, so that values in a file are pairs
+     * {@code [key value]}.
+     */
     default boolean keyed() {
         return false;
     }

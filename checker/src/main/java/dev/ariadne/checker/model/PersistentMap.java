@@ -91,7 +91,10 @@ final class PersistentMap {
         return hash;
     }
 
-    /** Returns the keys in an arbitrary order, which is the same for equal keys inserted in the same sequence. */
+    /**
+     * Returns the keys in an arbitrary but deterministic order. Inserting equal keys in the same sequence gives the
+     * same order.
+     */
     List<@Nullable Object> keys() {
         List<@Nullable Object> keys = new ArrayList<>();
         root.forEach((key, value) -> keys.add(key));
@@ -128,12 +131,12 @@ final class PersistentMap {
             return 1 << (hash >>> shift & (1 << BITS) - 1);
         }
 
-        /** Returns the slot of the key for a bit. */
+        /** Returns the slot that holds the key for the given bit of the bitmap. */
         private int entry(int bit) {
             return 2 * Integer.bitCount(entries & bit - 1);
         }
 
-        /** Returns the slot of the child for a bit. */
+        /** Returns the slot that holds the child node for the given bit of the bitmap. */
         private int child(int bit) {
             return 2 * Integer.bitCount(entries) + Integer.bitCount(nodes & bit - 1);
         }

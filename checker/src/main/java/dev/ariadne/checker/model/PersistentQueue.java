@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable queue with structural sharing: one list to remove from, and a reversed list to add to (Okasaki 1998,
- * §5.2). The hash is a polynomial in the elements, so it can be updated at either end in constant time.
+ * An immutable queue with structural sharing. Elements are removed from one list and added to a second, reversed list
+ * (Okasaki 1998, §5.2). The hash is a polynomial in the elements, so it can be updated at either end in constant time.
  */
 final class PersistentQueue {
     static final PersistentQueue EMPTY = new PersistentQueue(null, null, 0, 0, 1);
@@ -20,7 +20,7 @@ final class PersistentQueue {
 
     private record Link(@Nullable Object element, @Nullable Link next) {}
 
-    /** The oldest elements, in order. Invariant: null only if {@code back} is null. */
+    /** The oldest elements, in order. Invariant: if this list is null, {@code back} is null too. */
     private final @Nullable Link front;
 
     /** The remaining elements, newest first. */

@@ -32,8 +32,8 @@ public interface SetModel<S> extends Model<S> {
     record Change(Object element, boolean adds, @Nullable Boolean changes) {}
 
     /**
-     * An addition to or a read of a grow-only set. If both components are null, the operation is always possible and
-     * has no effect.
+     * An operation that adds to a grow-only set or reads it. If both components are null, the operation is always
+     * possible and has no effect.
      *
      * @param adds the element added, which may already be present, or null
      * @param sees all elements of the set, possibly with duplicates, or null

@@ -12,8 +12,8 @@ public interface SumModel extends Model<BigInteger> {
     Term term(Operation operation);
 
     /**
-     * An addition to or a read of a sum. If both components are null, the operation is always possible and has no
-     * effect.
+     * An operation that adds to a sum or reads it. If both components are null, the operation is always possible and
+     * has no effect.
      *
      * @param adds the amount added, or null
      * @param sees the sum that was read, or null

@@ -38,7 +38,7 @@ final class TextViews implements Views<String> {
     /** Caches the decomposition of each string. */
     private final Map<String, Decomposition> made = new LinkedHashMap<>();
 
-    /** Maps a first piece to the most recently read string that begins with it. */
+    /** Maps a piece to the most recently read string that begins with that piece. */
     private final Map<String, Row> rows = new LinkedHashMap<>();
 
     private TextViews(TextModel whole, Set<String> pieces, boolean showsOthers) {

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * An unordered queue with {@code enqueue v} and {@code dequeue}. A dequeue returns any element, or nil if the queue was
  * empty.
  *
- * <p>An indeterminate dequeue may have removed any element, and a single state cannot say which. The model need not
- * know which, because the dequeue can always be delayed, and only a dequeue that finds the queue empty can observe its
- * effect. The model therefore allows indeterminate dequeues only immediately before such an observation, where they
- * must remove all remaining elements. Any other operation can be ordered before them.
+ * <p>An indeterminate dequeue may have removed any element, and a single state cannot say which. The model does not
+ * need to know which element it was. The dequeue can always be delayed, and its effect is observable only by a dequeue
+ * that finds the queue empty. The model therefore allows indeterminate dequeues only immediately before such an
+ * observation, where they must remove all remaining elements. Any other operation can be ordered before them.
  */
 final class UnorderedQueue implements QueueModel<UnorderedQueue.Bag> {
     /**

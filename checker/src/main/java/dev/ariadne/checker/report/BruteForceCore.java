@@ -6,8 +6,8 @@ import dev.ariadne.checker.model.Model;
 import java.util.BitSet;
 
 /**
- * Verifies a core directly against its definition, by trying every order of every selection of operations. It shares no
- * code with the search, and takes more than exponential time.
+ * Verifies a core directly against its definition, by trying every order of every subset of the operations. It shares
+ * no code with the search, and takes more than exponential time.
  */
 final class BruteForceCore {
     private static final int OPERATIONS_MAX = 8;
@@ -29,7 +29,7 @@ final class BruteForceCore {
         });
     }
 
-    /** Returns whether the {@code needed} operations and some selection of the others have a valid order. */
+    /** Returns whether the {@code needed} operations and some subset of the other operations have a valid order. */
     static <S> boolean existsOrder(Model<S> model, Prefix prefix, BitSet needed) {
         return existsOrder(model, prefix, needed, model.initial(), new BitSet(), -1);
     }

@@ -57,7 +57,7 @@ final class CellAnomaly {
 
     /**
      * Classifies a violation that consists only of the failing operation, which saw a value that no write could have
-     * supplied in time.
+     * produced early enough.
      */
     private @Nullable Anomaly fromNowhere(Cell seen) {
         List<Operation> leaving = leaving(seen);
@@ -93,7 +93,7 @@ final class CellAnomaly {
                         + otherwiseThere(seen));
     }
 
-    /** Returns a hint at why a value that was never written might have been observed. */
+    /** Returns a hint that explains how an operation might have observed a value that was never written. */
     private String otherwiseThere(Cell seen) {
         String spelling = TypeMismatch.hint(failing, all);
         return spelling.isEmpty() ? wasThereBefore(seen) : spelling;

@@ -22,10 +22,10 @@ import java.util.Objects;
  * relaxed too, so the core is contradictory regardless of their outcomes.
  *
  * <p>Removing the other operations instead of relaxing them would not work: without its write, every read returns a
- * value that was never written. Letting them take effect at any time and any number of times would give larger cores
- * that explain no more. If a thousand writes of 1 complete before a write of 2, a later read of 1 is stale. The core is
- * that write and that read, and it is irrelevant which write of 1 the read saw. The writes that the core's reads may
- * have seen are listed separately in {@link #suppliers}.
+ * value that was never written. Another alternative is to let them take effect at any time and any number of times, but
+ * that would give larger cores that explain nothing more. If a thousand writes of 1 complete before a write of 2, a
+ * later read of 1 is stale. The core is the write of 2 and that read, and it is irrelevant which write of 1 the read
+ * saw. The writes that the core's reads may have seen are listed separately in {@link #suppliers}.
  *
  * <p><b>Elements.</b> On a large object, relaxed operations produce too many states to enumerate. If the object
  * consists of elements, the core therefore refers to a projection onto a few of them ({@link View}). The projection has
@@ -43,8 +43,8 @@ import java.util.Objects;
  * @param since the event up to which no successful operation is relaxed, or 0
  * @param operations the core, in order of invocation
  * @param suppliers for a cell, the other operations that write a value that the core requires directly or indirectly,
- *     in order of invocation; no remaining operation could affect the core, even if it ran at any time and any number
- *     of times. Empty for other models
+ *     in order of invocation. No operation outside this list could affect the core, even if it ran at any time and any
+ *     number of times. The list is empty for other models
  * @param failing the core's operation whose completion no order explains
  * @param minimal false if the budget did not suffice to prove minimality; the core still proves the violation
  * @param rechecked whether the core was verified by brute force, which is done for small histories

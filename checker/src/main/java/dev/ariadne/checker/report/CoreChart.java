@@ -208,7 +208,10 @@ final class CoreChart {
         add("</g>");
     }
 
-    /** Draws the real-time order as arrows, from the completion of each core operation to its immediate successors. */
+    /**
+     * Draws the real-time order as arrows, from the completion of each core operation to the operations that directly
+     * follow it.
+     */
     private void order() {
         for (Operation before : core) {
             core.stream()

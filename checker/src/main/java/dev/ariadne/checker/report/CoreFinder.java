@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Finds a {@link Core} in a view. It tries small sets first, and then bisects the set of all operations.
  *
  * <p>A query that runs out of steps counts as linearizable. The result is therefore always a core, though possibly not
- * a minimal one: either a query proved it, or it contains all operations that the verdict covers. If a query disproves
- * the verdict, the finder throws.
+ * a minimal one. Either a query proved that it is a core, or it contains all operations that the verdict covers. If a
+ * query disproves the verdict, the finder throws.
  */
 final class CoreFinder<S> {
     /**
-     * The number of candidate operations that are tried, singly and in pairs, as the rest of a core that contains the
-     * failing operation.
+     * The number of candidate operations that are combined with the failing operation, singly and in pairs, to look for
+     * a small core.
      */
     private static final int ALONE_MAX = 200;
 
@@ -35,8 +35,8 @@ final class CoreFinder<S> {
     private static final int GUESSES = 8;
 
     /**
-     * The window sizes to try, in completions before the failure, if the whole history is too expensive to search or
-     * has only large cores.
+     * The window sizes to try if the whole history is too expensive to search or has only large cores. A size is a
+     * number of completions before the failure.
      */
     private static final List<Integer> WINDOWS = List.of(256, 64, 16, 4);
 
@@ -44,8 +44,8 @@ final class CoreFinder<S> {
     private static final int SMALL = 8;
 
     /**
-     * The search advances to the start of the final window only once, so that may cost this multiple of the budget for
-     * queries.
+     * The budget for advancing to the start of the final window, as a multiple of the budget for queries. It can be
+     * large because the search advances there only once.
      */
     private static final int STEPS_TO_BEGIN = 6;
 
@@ -153,7 +153,8 @@ final class CoreFinder<S> {
     }
 
     /**
-     * Looks for a core of up to three operations, preferring writes. Returns it without the failing operation, or null.
+     * Looks for a core of up to three operations, preferring writes. Returns the core without the failing operation, or
+     * null if no such core is found.
      */
     private @Nullable List<Integer> few(List<Integer> candidates) {
         if (isCore(List.of())) {

@@ -53,8 +53,9 @@ public final class Durability {
     }
 
     /**
-     * Asserts that no key has lost an acknowledged write. The final value of a key must come from a write that no acknowledged write
-     * followed. If elements were added to a key, its final value must be a collection that contains the acknowledged ones.
+     * Asserts that no key has lost an acknowledged write. The final value of a key must come from a write that was not
+     * followed by an acknowledged write. If elements were added to a key, its final value must be a collection that
+     * contains every acknowledged element.
      *
      * @throws AssertionError if a write was lost, or if no write was acknowledged
      * @throws IllegalArgumentException if a write was recorded without a key

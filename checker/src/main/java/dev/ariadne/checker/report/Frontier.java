@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  * just-in-time search (2016, §5), extended with optional operations. A configuration is a state and the set of open
  * operations that have been linearized ("taken").
  *
- * <p><em>Needed</em> operations take effect between their invocation and their completion. Optional operations do so or
- * have no effect. No operation is linearized until a completion forces it. That loses no orders, because an operation
- * between two completions can just as well take effect immediately before the second. An optional operation that
- * completes without being taken is dropped, so every order that ends with it is tried first.
+ * <p><em>Needed</em> operations take effect between their invocation and their completion. Optional operations either
+ * take effect in that interval or have no effect. No operation is linearized until a completion forces it. That loses
+ * no orders, because an operation between two completions can just as well take effect immediately before the second.
+ * An optional operation that completes without being taken is dropped. Before that, the search tries every order that
+ * ends with that operation.
  *
- * <p>A configuration is discarded if another one dominates it, which means that the other has the same state, the same
- * needed operations taken, and fewer optional ones. A needed read-only operation is taken as soon as the model allows
- * it.
+ * <p>A configuration is discarded if another one dominates it. The dominating configuration has the same state and has
+ * taken the same needed operations, but it has taken fewer optional operations. A needed read-only operation is taken
+ * as soon as the model allows it.
  */
 final class Frontier<S> {
     /** A state, and the slots of the open operations that have been taken. */
@@ -54,7 +55,10 @@ final class Frontier<S> {
     /** The open operation in each slot, or null. A slot is reused after its operation completes. */
     private final List<@Nullable Operation> open = new ArrayList<>();
 
-    /** For each slot, an equal indeterminate operation that was invoked earlier and must be taken first, or -1. */
+    /**
+     * For each slot, the slot of an equal indeterminate operation that was invoked earlier and must be taken first, or
+     * -1 if there is none.
+     */
     private final List<Integer> elder = new ArrayList<>();
 
     /**
@@ -241,8 +245,8 @@ final class Frontier<S> {
     }
 
     /**
-     * Returns up to {@code max} states that the object can be in now, whichever of the open operations have taken
-     * effect.
+     * Returns up to {@code max} states that the object can be in now, allowing for any of the open operations to have
+     * taken effect.
      */
     List<S> states(int max) {
         Map<S, List<long[]>> seen = new LinkedHashMap<>();

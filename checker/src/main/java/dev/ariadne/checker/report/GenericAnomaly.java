@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Classifies an anomaly for any model, from the shape of the core and by testing which changes to the history would
+ * Classifies an anomaly for any model. It examines the shape of the core, and tests which changes to the history would
  * explain it.
  */
 final class GenericAnomaly<S> {
@@ -105,7 +105,7 @@ final class GenericAnomaly<S> {
         return output != null && !(output instanceof Collection<?> seen && seen.isEmpty());
     }
 
-    /** Returns whether some selection of these operations makes the failing operation possible. */
+    /** Returns whether some subset of these operations makes the failing operation possible. */
     private boolean isExplainedBy(List<Operation> operations) {
         Prefix prefix = new Prefix(operations, failing.deadline());
         BitSet needed = new BitSet();
@@ -114,14 +114,17 @@ final class GenericAnomaly<S> {
     }
 
     /**
-     * Returns a failed operation as an indeterminate one, to test whether its taking effect would explain the
-     * violation.
+     * Converts a failed operation to an indeterminate one, to test whether the violation is explained if that operation
+     * took effect.
      */
     private static Operation offered(Operation each) {
         return each.outcome() == Outcome.FAIL ? unknown(each, each.invoked()) : each;
     }
 
-    /** Moves an operation that began after the failing operation completed, so that both begin together. */
+    /**
+     * Takes an operation that began after the failing operation completed, and moves it so that both operations begin
+     * together.
+     */
     private Operation hastened(Operation each) {
         boolean late = each.outcome() != Outcome.FAIL && each.invoked().event() > failing.deadline();
         return late ? unknown(each, failing.invoked()) : each;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Renders an {@link OrderGraph} as SVG. Each operation advances one column, and dead ends show why they cannot
- * continue.
+ * Renders an {@link OrderGraph} as SVG. Each operation moves one column to the right. Each dead end is labelled with
+ * the reason why no operation can follow.
  */
 final class GraphChart {
     private static final double CHAR = 7.4;

@@ -17,11 +17,11 @@ import java.util.Set;
  * A graph of all partial orders that the model allows. An edge applies one operation. A node is a state and the set of
  * operations that can still follow, so equivalent prefixes share a node.
  *
- * <p>If few operations are relevant to the core, the graph starts at the initial state and shows only those: the core
- * and, for a single-value object, the writes of the values that it requires. Otherwise it shows the end of the whole
- * history, starting from every configuration that was possible a few completions before the failing one. If that is too
- * large, it shows the core with the nearest other operations and counts the omitted ones. If the core is large too, the
- * graph is empty.
+ * <p>If few operations are relevant to the core, the graph starts at the initial state and shows only those operations.
+ * They are the core and, for a single-value object, the writes of the values that the core requires. Otherwise it shows
+ * the end of the whole history, starting from every configuration that was possible a few completions before the
+ * failing completion. If that graph is too large, it shows the core with the nearest other operations, and reports how
+ * many were omitted. If the core is large too, the graph is empty.
  *
  * @param nodes the nodes, with the start nodes first
  * @param operations the number of operations in the graph
@@ -42,7 +42,8 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
      *
      * @param depth the length of the longest path to this node
      * @param maximal whether no operation can follow
-     * @param refused the core's operations that real time allows next but the model rejects, with the reasons
+     * @param refused the core's operations that could come next in real-time order but that the model rejects, each
+     *     with the reason
      */
     record Node(String state, int depth, boolean maximal, List<Refusal> refused) {
         Node {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The possible states of an object after each completion, up to the point where none remains.
+ * The possible states of an object after each completion, until no possible state remains.
  *
  * @param columns the last completions, oldest first, ending with the failing one
  * @param earlier the number of earlier completions that are omitted
- * @param reasons the distinct reasons why the model rejects the failing operation in the states possible just before it
- *     completes
+ * @param reasons the distinct reasons why the model rejects the failing operation, for the states that are possible
+ *     just before that operation completes
  * @param complete false if the budget ran out before the failing completion
  */
 record PossibleStates(List<Column> columns, int earlier, List<String> reasons, boolean complete) {

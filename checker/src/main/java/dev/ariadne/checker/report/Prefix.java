@@ -18,7 +18,8 @@ final class Prefix {
     private final List<Operation> operations = new ArrayList<>();
 
     /**
-     * The events in order. Each packs the event number, the operation number, and a bit that is set for a completion.
+     * The events in order. Each element packs together the event number, the operation number, and a bit that is set
+     * for a completion.
      */
     private final long[] steps;
 

@@ -28,8 +28,9 @@ final class RelaxedHistory<S> {
     private static final int NONE = -1;
 
     /**
-     * A query that takes more steps than this triggers the creation of checkpoints. The last checkpoint lies {@link
-     * #NEAR} events from the end, and each earlier one is {@link #APART} times as far.
+     * A query that takes more steps than this triggers the creation of checkpoints. The last checkpoint lies
+     * {@link #NEAR} events from the end. Each earlier checkpoint is {@link #APART} times as far from the end as the one
+     * after it.
      */
     private static final int STEPS_MANY = 4_000;
 
@@ -49,7 +50,8 @@ final class RelaxedHistory<S> {
     private final Map<Cell, Integer> leaving = new LinkedHashMap<>();
 
     /**
-     * For a single-value object, the previous operation that writes the same value as each operation, or {@link #NONE}.
+     * For a single-value object, maps each operation to the previous operation that writes the same value, or to
+     * {@link #NONE}.
      */
     private final int[] leavingBefore;
 
@@ -66,8 +68,8 @@ final class RelaxedHistory<S> {
     private final int since;
 
     /**
-     * The checkpoints, by step. A query can start from one if it requires no operation between {@link #since} and that
-     * checkpoint.
+     * The checkpoints, by step. A query can start from a checkpoint if the query requires no operation between
+     * {@link #since} and that checkpoint.
      */
     private final NavigableMap<Integer, Checkpoint<S>> later = new TreeMap<>();
 
@@ -108,7 +110,8 @@ final class RelaxedHistory<S> {
     }
 
     /**
-     * Creates queries in which no operation that completes up to event {@code since} is relaxed, unless that is 0.
+     * Prepares queries about a history. Operations that complete up to event {@code since} are never relaxed. If
+     * {@code since} is 0, any operation may be relaxed.
      *
      * @param stepsToBegin the budget for reaching that event
      * @param stepsToDivide the additional budget for creating checkpoints
@@ -178,7 +181,7 @@ final class RelaxedHistory<S> {
         return new Checkpoint<>(step, frontier, slots, begun);
     }
 
-    /** Returns whether the {@code needed} operations and some selection of the others have a valid order. */
+    /** Returns whether the {@code needed} operations and some subset of the other operations have a valid order. */
     Order order(BitSet needed, long stepBudget) {
         if (first.frontier.gaveUp()) {
             return Order.UNKNOWN;
@@ -202,7 +205,7 @@ final class RelaxedHistory<S> {
         return frontier.isEmpty() ? Order.NONE : Order.EXISTS;
     }
 
-    /** Returns the step of the first needed invocation, ignoring operations that every query needs. */
+    /** Returns the step at which the first needed operation is invoked, ignoring operations that every query needs. */
     private int firstNeeded(BitSet needed) {
         return needed.stream()
                 .filter(this::isLate)
@@ -248,7 +251,7 @@ final class RelaxedHistory<S> {
         return useful;
     }
 
-    /** Returns the operations that write a value that the needed ones require, directly or indirectly. */
+    /** Returns the operations that write a value that the needed operations require, directly or indirectly. */
     private BitSet suppliers(BitSet needed) {
         BitSet suppliers = new BitSet();
         Deque<Integer> asking = new ArrayDeque<>();

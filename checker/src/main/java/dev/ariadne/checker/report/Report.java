@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * A verdict with its explanation, as terminal text, an HTML page, an SVG chart or JSON. The same history and verdict
  * always produce the same bytes.
  *
- * <p>Objects that are not linearizable come first, in order of their failing events. Unknown objects follow, and then
- * the rest.
+ * <p>Objects that are not linearizable come first, in order of their failing events. Objects with an unknown verdict
+ * follow, and then the linearizable objects.
  */
 public final class Report {
     /** The step budget for an object's core is a base amount plus an amount per operation. */
@@ -68,8 +68,8 @@ public final class Report {
         }
 
         /**
-         * Returns the lazily computed explanation, or null if the object has no violation or exceeds
-         * {@link #FINDINGS_MAX}.
+         * Returns the lazily computed explanation, or null if the object has no violation or is not among the first
+         * {@link #FINDINGS_MAX} objects with a violation.
          */
         @Nullable
         Finding finding() {

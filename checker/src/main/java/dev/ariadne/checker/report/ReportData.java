@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a report into maps and lists for {@link Json}. */
 final class ReportData {
-    /** The fraction, as one in this many, of an object's displayed operations that may come after the failing event. */
+    /** At most one in this many of an object's displayed operations may come after the failing event. */
     private static final int AFTERWARDS = 10;
 
     private final Report report;
@@ -25,7 +25,8 @@ final class ReportData {
     }
 
     /**
-     * Returns the verdicts and explanations. A core's operations appear in full, and others as their invocation events.
+     * Returns the verdicts and explanations. A core's operations appear in full. Other operations are identified by
+     * their invocation events.
      */
     Map<String, Object> explained() {
         Map<String, Object> data = new LinkedHashMap<>();

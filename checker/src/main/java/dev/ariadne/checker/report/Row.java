@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One row of a chart. An indeterminate operation stays open, so a process that continues after one gets an additional
- * row.
+ * One row of a chart. An indeterminate operation stays open, so a process that continues after such an operation gets
+ * an additional row.
  */
 record Row(long process, String client, int number) implements Comparable<Row> {
     private static final Comparator<Row> ORDER =

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Renders a few operations as text, with one row per process and events from left to right. Only the order of events is
- * to scale. Solid lines are the core, and dotted lines are related operations.
+ * Renders a few operations as text, with one row per process and events from left to right. Horizontal positions show
+ * only the order of events, not their times. Solid lines are the core, and dotted lines are related operations.
  */
 final class TextChart {
     private static final int LABEL_CHARS_MAX = 28;

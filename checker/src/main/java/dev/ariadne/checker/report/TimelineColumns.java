@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Encodes operations as arrays of small numbers: events and times as differences, and labels and rows as indices.
- * Processes that do not overlap share a row, because a client gets a new process after each indeterminate operation.
+ * Encodes operations as arrays of small numbers. Events and times are stored as differences, and labels and rows are
+ * stored as indices. Processes that do not overlap share a row, because a client gets a new process after each
+ * indeterminate operation.
  */
 final class TimelineColumns {
     private static final int UNKNOWN = 2;

@@ -90,8 +90,8 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
         }
 
         /**
-         * Returns all elements, most suspicious first: those that only the failing operation mentions, then those of
-         * recent writes, and then those of recent reads.
+         * Returns all elements, ordered by how likely they are to show the violation. Elements that only the failing
+         * operation mentions come first, then elements of recent writes, and then elements of recent reads.
          */
         private List<Object> elements() {
             Set<Object> unheard = new LinkedHashSet<>();

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for strings in which every piece is put or appended only once, and no piece is a prefix of another. A
- * string then has a unique decomposition, so a read reveals which pieces it saw in which order, and {@link Chains}
- * decides the rest. A put starts a chain, and each piece that a read saw appended to it extends the chain.
+ * string then has a unique decomposition, so a read reveals which pieces it saw and in which order. {@link Chains} then
+ * checks these orders against real time. A put starts a chain. If a read shows that a piece was appended after that
+ * put, the piece extends the chain.
  *
  * <p>An appended piece that no read saw can go wherever it does not split a chain: after the last read of one chain and
  * before the put that starts the next. It therefore forms its own chain until a read reveals its predecessor. If it is

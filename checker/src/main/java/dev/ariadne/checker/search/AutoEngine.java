@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The default engine, which handles any history. It uses a fast path if one applies. Otherwise it alternates between
- * the two searches, with ten times the steps in each round, until one of them decides. The first budget grows with the
- * history, so that easy cases finish in one turn.
+ * the two searches, with ten times the steps in each round, until one of them decides. The budget of the first round
+ * grows with the length of the history, so that easy histories are decided in that round.
  *
- * <p>{@link FrontierEngine} goes first for single-value objects, where it can look ahead, and {@link WingGongLowe} for
- * other models. A history that is hard for one is often easy for the other, and trying both costs little more than
- * twice the better one.
+ * <p>{@link FrontierEngine} goes first for single-value objects, where it can look ahead. {@link WingGongLowe} goes
+ * first for other models. A history that is hard for one search is often easy for the other, and trying both costs
+ * little more than twice as much as the faster search.
  */
 @Internal
 public final class AutoEngine implements Engine {

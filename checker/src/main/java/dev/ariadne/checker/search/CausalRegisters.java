@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * past, but clients may see concurrent writes in different orders.
  *
  * <p>An operation depends on the earlier operations of its client, on the write that it read, and on their
- * dependencies. There are three kinds of violation (Bouajjani, Enea, Guerraoui and Hamza 2017, §5): an operation
- * depends on itself, a read returns a value although it depends on a write that replaced it, or a read returns nothing
- * although it depends on a write. A vector clock suffices to represent an operation's dependencies.
+ * dependencies. There are three kinds of violation (Bouajjani, Enea, Guerraoui and Hamza 2017, §5). In the first, an
+ * operation depends on itself. In the second, a read returns a value although it depends on a write that replaced that
+ * value. In the third, a read returns nothing although it depends on a write. A vector clock suffices to represent an
+ * operation's dependencies.
  */
 @Internal
 public final class CausalRegisters {
@@ -47,7 +48,7 @@ public final class CausalRegisters {
     /** The vector clock of each operation: how many operations of each client it depends on. */
     private int[] @Nullable [] past = new int[0][];
 
-    /** The writes of each client to each key, in order. */
+    /** For each client and key, that client's writes to the key, in order. */
     private final List<Map<@Nullable Object, List<Integer>>> writes = new ArrayList<>();
 
     private CausalRegisters() {}
@@ -141,7 +142,10 @@ public final class CausalRegisters {
         return null;
     }
 
-    /** Computes an operation's vector clock. Returns a write that the operation wrongly missed, or {@code NONE}. */
+    /**
+     * Computes an operation's vector clock. Returns a write that the operation should have seen but missed, or
+     * {@code NONE}.
+     */
     private int place(int number, int before) {
         int[] based = before == NONE ? new int[writes.size()] : based(before).clone();
         int saw = source[number];

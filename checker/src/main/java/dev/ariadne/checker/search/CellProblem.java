@@ -46,12 +46,16 @@ final class CellProblem extends Problem {
      */
     final int lastRefused;
 
-    /** For each value, the time of the last invocation that requires it and completes by the horizon, or -1. */
+    /**
+     * For each value, the invocation time of the last operation that requires the value and completes by the horizon
+     * (see {@link #needBy}), or -1.
+     */
     int[] lastNeeded;
 
     /**
-     * For each compare-and-set, the time at which the last write of its expected value is invoked before it completes,
-     * or -1. Empty if there are no such operations, or if lookahead is not possible.
+     * For each compare-and-set, the invocation time of the last write of its expected value, or -1. Only writes that
+     * are invoked before the compare-and-set completes are considered. Empty if there are no such operations, or if
+     * lookahead is not possible.
      */
     private int[] renewed = new int[0];
 
@@ -262,9 +266,9 @@ final class CellProblem extends Problem {
     }
 
     /**
-     * Given that a search with {@code horizon} failed at {@code time}, returns an earlier horizon up to which the
-     * history also has no order. Everything that the search pruned would also have been pruned with that horizon. The
-     * result is {@code time} itself if no later operation influenced the search.
+     * Takes a search with {@code horizon} that failed at {@code time}, and returns an earlier horizon up to which the
+     * history also has no valid order. Everything that the search pruned would also have been pruned with that horizon.
+     * The result is {@code time} itself if no later operation influenced the search.
      */
     int misleading(int time, int horizon) {
         int[] later = new int[values];

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * and Korach (1997, §4), maintained incrementally and extended from single values to chains of values.
  *
  * <p>A <i>place</i> is a value together with its writer and its readers. Places whose values are known to follow each
- * other directly form a <i>chain</i>. No value recurs, so the operations of a chain are contiguous in any valid order:
- * place by place, each starting with its writer. A valid order therefore exists if and only if both of these hold:
+ * other directly form a <i>chain</i>. No value recurs, so the operations of a chain are contiguous in any valid order.
+ * They are grouped by place, and each group starts with its writer. A valid order therefore exists if and only if both
+ * of these hold:
  *
  * <ul>
  *   <li>No operation of a place completed before the invocation of its writer, or of an operation in an earlier place
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *       chain. A must precede B exactly if {@code first(A) < last(B)}, and this relation must be acyclic.
  * </ul>
  *
- * <p>If the relation has a cycle, it has one of length two. Otherwise take a shortest cycle, its chain A with the least
- * {@code first}, and P → Q → A. Then {@code first(A) < first(P) < last(Q)}, so A → Q as well.
+ * <p>If the relation has a cycle, it has a cycle of length two. To prove this, suppose that the shortest cycle is
+ * longer. Let A be its chain with the least {@code first}, and let P → Q → A be the two edges that lead to A. Then
+ * {@code first(A) < first(P) < last(Q)}, so A → Q as well.
  *
  * <p>It therefore suffices to find A and B with {@code first(A) < last(B)} and {@code first(B) < last(A)}. If
  * {@code first(A)} is the earlier one, {@code first(B)} lies between {@code first(A)} and {@code last(A)}. That
@@ -47,13 +49,13 @@ final class Chains {
     /** The first completion in each chain, or {@code NEVER} if none of its operations has completed. */
     private final int[] first;
 
-    /** The last invocation among each chain's writers and completed operations. */
+    /** For each chain, the last invocation among its writers and its completed operations. */
     private final int[] last;
 
     /**
      * For each chain, the earliest other chain whose zone covers its current or former {@code first}, or {@code NONE}.
-     * Invariant: the chain's {@code last} is not after that chain's {@code first}, because the covered chain must
-     * precede the covering one.
+     * Invariant: the covered chain's {@code last} is not after the covering chain's {@code first}, because the covered
+     * chain must precede the covering chain.
      */
     private final int[] cover;
 
@@ -124,8 +126,8 @@ final class Chains {
     }
 
     /**
-     * Records that a writer or reader of a value in use, invoked at {@code invoked}, is completion number
-     * {@code completed}. Returns false if no valid order remains.
+     * Records the completion of an operation that wrote or read a value in use. The operation was invoked at
+     * {@code invoked}, and its completion has the number {@code completed}. Returns false if no valid order remains.
      */
     boolean complete(int value, int invoked, int completed) {
         int in = chain[value];
@@ -186,8 +188,9 @@ final class Chains {
 
     /**
      * Returns the position of each value in a valid order of all chains, or -1 for an unused value. Chains are sorted
-     * by the earlier of {@code first} and {@code last}. This is valid because, if A must precede B, {@code first(A)} is
-     * before {@code last(B)}, and {@code last(A)} is before {@code first(B)} since B need not precede A.
+     * by the earlier of {@code first} and {@code last}. To see that this is valid, suppose that A must precede B. Then
+     * {@code first(A)} is before {@code last(B)}. B need not precede A, so {@code last(A)} is also before
+     * {@code first(B)}.
      */
     int[] row() {
         long[] beginnings = new long[chain.length];

@@ -63,8 +63,8 @@ final class Columns {
     }
 
     /**
-     * Converts event numbers to times by ranking. Returns false on duplicate event numbers, which only a hand-made
-     * history has.
+     * Converts event numbers to times by ranking. Returns false if an event number occurs twice, which is possible only
+     * in a manually constructed history.
      */
     private boolean rank(int[] from, int[] to, int last) {
         RankedSet ranks = new RankedSet(from[0], last);

@@ -21,7 +21,8 @@ final class CompletionClock {
 
     /**
      * Orders operations that are numbered by invocation. {@code completed} is {@code Integer.MAX_VALUE} for operations
-     * without a response. Returns null if two complete at the same event, which happens only in a hand-made history.
+     * without a response. Returns null if two operations complete at the same event, which happens only in a manually
+     * constructed history.
      */
     static @Nullable CompletionClock of(int[] invoked, int[] completed) {
         int first = invoked.length == 0 ? 0 : invoked[0];

@@ -3,8 +3,9 @@ package dev.ariadne.checker.search;
 import java.util.Arrays;
 
 /**
- * A set of configurations, stored as rows of parallel arrays. A row has a state, a bit mask of used operations, a bit
- * mask of owed operations, and the {@link PathTree} node that records how it was reached. Masks are indexed by slot.
+ * A set of configurations, stored as rows of parallel arrays. A row has a state, a bit mask of used (already
+ * linearized) operations, a bit mask of owed operations (which must still be linearized), and the {@link PathTree} node
+ * that records how it was reached. Masks are indexed by slot.
  *
  * <p>Only minimal configurations are kept; see {@link Reduction#ANTICHAIN}. A dominated row is marked as superfluous
  * and stays until {@link #clear}.
@@ -22,8 +23,9 @@ final class Configurations {
     private final boolean minimal;
 
     /**
-     * Whether to over-approximate ("blur") by keeping one row per state, whose masks are the intersection of all added
-     * ones. By {@link Reduction#ANTICHAIN}, that row allows every continuation of the added ones, and possibly more.
+     * Whether to over-approximate ("blur") by keeping one row per state. That row's masks are the intersection of the
+     * masks of all rows added for the state. By {@link Reduction#ANTICHAIN}, it allows every continuation of the added
+     * rows, and possibly more.
      */
     private boolean blurring;
 
@@ -42,13 +44,16 @@ final class Configurations {
     /** The number of rows that are not superfluous. */
     int live;
 
-    /** An open-addressing table of row + 1, used for more than {@link #FEW} rows. */
+    /**
+     * An open-addressing hash table that stores each row's number plus 1. It is used when there are more than
+     * {@link #FEW} rows.
+     */
     private int[] index = new int[0];
 
-    /** An open-addressing table of pairs: a state, and its latest row + 1. */
+    /** An open-addressing hash table of pairs. Each pair is a state and the number of its latest row plus 1. */
     private int[] latest = new int[0];
 
-    /** For each row, the previous row with the same state + 1. */
+    /** For each row, 1 plus the number of the previous row that has the same state. */
     private int[] before = new int[0];
 
     private boolean indexed;

@@ -37,7 +37,7 @@ final class Expansion {
 
     // ---- results and working state
 
-    /** The configurations in which the operation is finished. */
+    /** The configurations in which the completing operation is finished. */
     private Configurations next;
 
     /** The intermediate configurations on the way to {@link #next}. */
@@ -49,7 +49,10 @@ final class Expansion {
      */
     private long[] made = new long[2];
 
-    /** The operations that wait for a value in the current configuration. Valid if {@link #waitingKnown} is true. */
+    /**
+     * The operations that cannot take effect until the object holds the value that they require, in the current
+     * configuration. Valid if {@link #waitingKnown} is true.
+     */
     private long[] waiting = new long[1];
 
     /** The operations that exclude a value of the current configuration, and therefore need some other value. */
@@ -158,8 +161,8 @@ final class Expansion {
     }
 
     /**
-     * Finds up to {@code enough} configurations in which the operation is finished. Returns false if the budget runs
-     * out.
+     * Finds up to {@code enough} configurations in which the completing operation is finished. Returns false if the
+     * budget runs out.
      */
     boolean run(int enough) {
         return run(enough, false);
@@ -242,8 +245,8 @@ final class Expansion {
     }
 
     /**
-     * Returns the slot of the only operation that may overwrite the configuration's value, or NONE, if a later
-     * operation still needs that value. Otherwise returns {@link #ANY}.
+     * If a later operation still needs the configuration's value, returns the slot of the only operation that may
+     * overwrite that value, or NONE if no operation may. Otherwise returns {@link #ANY}.
      */
     private int onlyWayOut(CellProblem cells, int row) {
         int state = seen.states[row];
@@ -300,7 +303,7 @@ final class Expansion {
             return true;
         }
         if (blurred && seen.owes(row, candidate) && !slots.isUnseen(candidate)) {
-            return true; // nothing hides it, and the operations that needed its value may already have completed
+            return true; // no write hides it, and the operations that needed its value may already have completed
         }
         if (!waitingKnown) {
             findWaiting(cells, row);
@@ -310,9 +313,9 @@ final class Expansion {
     }
 
     /**
-     * Finds the operations that wait for a value in a row. They are the completing operation and the operations that
-     * must still be linearized. A compare-and-set that writes an awaited value waits too, if it is indeterminate or was
-     * required before configurations were merged.
+     * Finds the operations that wait for a value in the configuration at {@code row}. They are the completing operation
+     * and the operations that must still be linearized. A compare-and-set that writes an awaited value waits too, if it
+     * is indeterminate or was required before configurations were merged.
      */
     private void findWaiting(CellProblem cells, int row) {
         int offset = seen.offset(row);
@@ -432,8 +435,8 @@ final class Expansion {
     }
 
     /**
-     * Returns {@code state}, unless no remaining operation observes it. Then returns the one state that stands for all
-     * such values.
+     * Returns {@code state} if some remaining operation observes it. Otherwise returns the single state that represents
+     * all values that no longer matter.
      */
     private int orDead(CellProblem cells, int state) {
         return state == cells.values || isObserved(cells, state) ? state : cells.values;
@@ -457,8 +460,8 @@ final class Expansion {
     }
 
     /**
-     * Records in the path tree that {@code candidate}, and the reads that it made legal, follow a configuration of
-     * {@link #seen}.
+     * Records in the path tree that a configuration of {@link #seen} is followed by {@code candidate}, and then by the
+     * reads that {@code candidate} made legal.
      */
     private int extend(PathTree arena, int row, int candidate) {
         int node = arena.add(seen.nodes[row], slots.operationAt[candidate], time);

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  * All configurations that explain an object's events so far, as in just-in-time linearization (Lowe 2016, §5).
  *
  * <p>An invocation makes an operation available, and its completion makes it due. A configuration <em>owes</em> the
- * operation if it has not linearized it yet. Such a configuration is replaced by all those that it can reach by
- * linearizing available operations, ending with the due one. Apart from {@link Reduction#EAGER_READS}, nothing is
- * linearized earlier. The history is not linearizable if a completion leaves no configuration.
+ * operation if it has not linearized it yet. Such a configuration is replaced by all configurations that it can reach
+ * by linearizing a sequence of available operations that ends with the due operation. Apart from
+ * {@link Reduction#EAGER_READS}, nothing is linearized earlier. The history is not linearizable if a completion leaves
+ * no configuration.
  */
 final class Frontier {
     /** The result of processing an event. */
@@ -142,9 +143,9 @@ final class Frontier {
     }
 
     /**
-     * Restarts from an over-approximation of all configurations before the event at {@code atTime}. For each value that
-     * may have been written, there is one configuration in which no open operation is linearized or required; see
-     * {@link Reduction#ANTICHAIN}.
+     * Restarts from an over-approximation of all configurations before the event at {@code atTime}. It creates one
+     * configuration for each value that may have been written. In these configurations, no open operation is linearized
+     * or required; see {@link Reduction#ANTICHAIN}.
      */
     void beginWithAll(CellProblem cells, int atTime) {
         long[] nothing = new long[2 * words];
@@ -188,8 +189,8 @@ final class Frontier {
     }
 
     /**
-     * Returns whether an open operation needs no further step in a configuration. An indeterminate operation must have
-     * been linearized for that.
+     * Returns whether an open operation needs no further step in a configuration. For an indeterminate operation, this
+     * is true only if it has been linearized.
      */
     boolean isOver(int row, int operation) {
         int slot = slots.slot(operation);
@@ -230,7 +231,10 @@ final class Frontier {
         now.keepOnly(firstLive());
     }
 
-    /** Returns to the top row of {@code stack}, for which {@link #save} returned {@code moved}. */
+    /**
+     * Restores the configuration in the top row of {@code stack}. {@code moved} is the marker that {@link #save}
+     * returned for that row.
+     */
     void restore(Configurations stack, int moved) {
         slots.rewind(moved);
         expansion.setBlurred(false);
@@ -251,7 +255,8 @@ final class Frontier {
     }
 
     /**
-     * Processes a completion and returns true if it leaves the only configuration unchanged. Otherwise returns false.
+     * If a completion leaves the only configuration unchanged, processes that completion and returns true. Otherwise
+     * returns false.
      */
     boolean passes(int operation, int atTime) {
         begin(operation, atTime);
@@ -344,8 +349,8 @@ final class Frontier {
     }
 
     /**
-     * After an observer of {@code value} completes, drops the indeterminate writes of that value if they are no longer
-     * needed.
+     * Drops the indeterminate writes of {@code value} if they are no longer needed. It is called after an operation
+     * that observed the value has completed.
      */
     private void forgetLostWrites(CellProblem cells, int value) {
         if (slots.openWriters[value] == 0) {

@@ -24,7 +24,9 @@ public final class FrontierEngine implements Engine {
     /** The value of the per-event step limit that disables the single-path search. */
     static final int NO_SINGLE_PATH = -1;
 
-    /** After this many searches for the failing event, the last one runs without {@link Reduction#NEEDED_VALUES}. */
+    /**
+     * After this many searches for the failing event, one final search runs without {@link Reduction#NEEDED_VALUES}.
+     */
     private static final int NARROWINGS = 12;
 
     private final EnumSet<Reduction> reductions;
@@ -127,8 +129,8 @@ public final class FrontierEngine implements Engine {
         }
 
         /**
-         * Given that a search with {@code horizon} got stuck at {@code time}, returns a time up to which no order
-         * exists. That may be later than {@code time}, because {@link Reduction#NEEDED_VALUES} looks ahead.
+         * Takes a search with {@code horizon} that got stuck at {@code time}, and returns a time up to which no valid
+         * order exists. The result may be later than {@code time}, because {@link Reduction#NEEDED_VALUES} looks ahead.
          */
         private int wrongBy(int time, int horizon) {
             return problem instanceof CellProblem cells && reductions.contains(Reduction.NEEDED_VALUES)
@@ -198,7 +200,7 @@ public final class FrontierEngine implements Engine {
 
         /**
          * Reconstructs the order from the path to {@code last}. Each hidden write ({@link Reduction#UNSEEN_WRITES}) is
-         * inserted just before the first write after its invocation that can hide it.
+         * inserted just before the first write that follows its invocation and can hide it.
          */
         private List<Operation> order(PathTree arena, int last) {
             int[] path = arena.path(last);

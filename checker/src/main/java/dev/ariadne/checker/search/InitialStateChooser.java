@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the initial state of each object that was in use before recording began. It picks a state from which the
- * history is linearizable, or else the one that explains the longest prefix. A violation from that state is a violation
- * from every state.
+ * history is linearizable, or else the state that explains the longest prefix. If the history is not linearizable from
+ * the chosen state, it is not linearizable from any state.
  */
 @Internal
 public final class InitialStateChooser {

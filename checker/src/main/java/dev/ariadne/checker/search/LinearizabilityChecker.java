@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Decides whether a history is linearizable (Herlihy and Wing 1990): whether each operation can take effect at one
- * instant between its invocation and its completion, so that the model produces the outputs that the clients saw.
+ * Decides whether a history is linearizable (Herlihy and Wing 1990). It is linearizable if each operation can take
+ * effect at one instant between its invocation and its completion, in such a way that the model produces the outputs
+ * that the clients saw.
  *
  * <p>A history of several objects is linearizable if and only if each object's history is, so each of the
  * {@link Model#partitions} is checked separately.
@@ -26,8 +27,8 @@ public final class LinearizabilityChecker {
     }
 
     /**
-     * Checks a history. It is not linearizable if any partition is not, and otherwise unknown if any partition is
-     * unknown.
+     * Checks a history. If any partition is not linearizable, the history is not linearizable. Otherwise, if the answer
+     * for any partition is unknown, the answer for the history is unknown.
      *
      * @throws IllegalArgumentException if the model does not support one of the operations
      */

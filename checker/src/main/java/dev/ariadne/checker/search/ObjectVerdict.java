@@ -9,9 +9,9 @@ import java.util.OptionalInt;
 /**
  * The verdict on the operations of one object.
  *
- * @param event for a violation, the first completion that no order explains; all earlier completions have an order,
- *     given the final outcomes of the operations open at that point. For an unknown answer, a completion before which
- *     there is no violation. Empty if and only if the object is linearizable
+ * @param event for a violation, the first completion that no order explains. All earlier completions have a valid
+ *     order, given the final outcomes of the operations that are open at that point. For an unknown answer, it is a
+ *     completion before which there is no violation. It is empty if and only if the object is linearizable
  * @param reason why the search gave up; empty unless the answer is {@code UNKNOWN}
  * @param steps the number of model steps used
  * @param operations the number of operations checked, which excludes failed ones

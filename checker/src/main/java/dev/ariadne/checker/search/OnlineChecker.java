@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * {@link dev.ariadne.checker.model.Models#joinedKeyValue} from the start, because the possible states of separate keys
  * cannot be combined later.
  *
- * <p>The verdict treats all open operations as indeterminate. A check of the finished history knows their outcomes, so
- * it also finds a violation, possibly at an earlier completion.
+ * <p>The verdict treats all open operations as indeterminate. A check of the finished history also finds any violation
+ * that is reported here. That check knows the outcomes of all operations, so it may report an earlier completion.
  */
 public final class OnlineChecker {
     private final Model<?> model;
@@ -55,7 +55,8 @@ public final class OnlineChecker {
     }
 
     /**
-     * Reports the completion of the operation that was invoked at the same event.
+     * Reports that an operation has completed. The checker matches it to the earlier call of {@link #invoke} by its
+     * invocation event number.
      *
      * @return the current {@link #answer}
      */

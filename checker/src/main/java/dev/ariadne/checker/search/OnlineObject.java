@@ -8,18 +8,18 @@ import dev.ariadne.checker.search.OnlineTail.Status;
 import java.util.EnumSet;
 
 /**
- * Checks one object for an {@link OnlineChecker}. It maintains a {@link Witness}, and no search is needed while local
- * repairs keep the witness valid. If they fail, a search immediately finds another order or proves that none exists. It
- * looks near the end of the witness first, and then starts from the <em>settled frontier</em>, the set of all
- * configurations at an earlier point. That frontier stays behind the invocation of every open operation, so it knows
- * the outcome of each operation that it has passed.
+ * Checks one object for an {@link OnlineChecker}. It maintains a {@link Witness}, which is one valid order of the
+ * operations so far. No search is needed while local changes keep the witness valid. If they fail, a search immediately
+ * finds another order or proves that none exists. The search looks near the end of the witness first, and then starts
+ * from the <em>settled frontier</em>, the set of all configurations at an earlier point. That frontier stays behind the
+ * invocation of every open operation, so it knows the outcome of each operation that it has passed.
  *
  * <p>The settled frontier is exact until high concurrency produces too many configurations, and is blurred
  * (over-approximated) from then on. A violation that it finds is still real. If only the blurred frontier finds an
  * order, the answer is unknown.
  */
 final class OnlineObject {
-    /** The completion time of an operation whose number may be reused. */
+    /** Stored in place of a completion time to mark an operation whose number may be reused. */
     static final int RELEASED = -1;
 
     /** The reductions that do not need to know future events. */
@@ -35,7 +35,7 @@ final class OnlineObject {
     private final Frontier settled;
     private final Witness witness;
 
-    /** Whether the lagging frontier holds exactly the reachable configurations, and not an over-approximation. */
+    /** Whether the settled frontier holds exactly the reachable configurations, and not an over-approximation. */
     private boolean exact = true;
 
     private Answer answer = Answer.LINEARIZABLE;
@@ -43,10 +43,10 @@ final class OnlineObject {
     /** The steps used by searches for a new witness. */
     private long searched;
 
-    /** The number of buffered events at which the lagging frontier advances. */
+    /** The number of buffered events at which the settled frontier advances. */
     private int tailMax;
 
-    /** The number of states at which unused ones are discarded. */
+    /** When the number of states reaches this limit, unused states are discarded. */
     private int statesMax;
 
     OnlineObject(Model<?> model, long stepBudget, OnlineTuning tuning) {
@@ -106,7 +106,7 @@ final class OnlineObject {
         return witness.complete(number);
     }
 
-    /** An indeterminate operation stays open, and may take effect at any time. */
+    /** Handles an indeterminate operation, which stays open and may take effect at any time. */
     private boolean lost(int number) {
         tail.fates[number] = Status.LOST;
         return true;
@@ -164,7 +164,10 @@ final class OnlineObject {
         return true;
     }
 
-    /** Moves the settled frontier across the completion at a tail index. Returns false if the budget runs out. */
+    /**
+     * Moves the settled frontier across the completion at index {@code at} of the {@link OnlineTail}. Returns false if
+     * the budget runs out.
+     */
     private boolean passes(int at) {
         long left = stepBudget - searched;
         boolean mayBlur = problem instanceof CellProblem; // in other models, blurring could produce ever more states

@@ -30,7 +30,7 @@ final class OnlineSearch {
     private final long budget;
     private long steps;
 
-    /** The earliest index of a buffered event from which the old order is known to have no continuation. */
+    /** The index of the earliest buffered event from which the old witness is known to have no valid continuation. */
     private int hopeless = Integer.MAX_VALUE;
 
     OnlineSearch(Problem problem, OnlineTail tail, Witness witness, Frontier settled, long budget) {
@@ -70,8 +70,8 @@ final class OnlineSearch {
     // ---- from the witness
 
     /**
-     * Tries each starting point with the given budget. {@code STUCK} means that no tried prefix of the witness can be
-     * continued.
+     * Tries each starting point with the given budget. {@code STUCK} means that none of the witness prefixes that were
+     * tried can be continued.
      */
     private Frontier.Move fromWitness(long stepsEach) {
         Frontier.Move worst = Frontier.Move.STUCK;
@@ -124,7 +124,7 @@ final class OnlineSearch {
         return frontier;
     }
 
-    /** Returns the time of the event at a tail index. */
+    /** Returns the time of the event at index {@code at} of the {@link OnlineTail}. */
     private int time(int at) {
         int event = tail.events[at];
         return event < 0 ? problem.completed[~event] : problem.invoked[event];

@@ -4,7 +4,7 @@ import dev.ariadne.checker.history.Operation;
 import java.util.Arrays;
 
 /**
- * Buffers the recent events of an {@link OnlineObject}, which its lagging frontier has not processed yet. It also holds
+ * Buffers the recent events of an {@link OnlineObject}, which its settled frontier has not processed yet. It also holds
  * their operations and all open operations. An operation's number is reused once the frontier has finished with it.
  */
 final class OnlineTail {

@@ -16,7 +16,7 @@ final class ParallelTasks {
     private ParallelTasks() {}
 
     /**
-     * Returns the tasks' results. If any fail, throws the exception of the first one in the list.
+     * Returns the tasks' results. If any task fails, throws the exception of the first failed task in the list.
      *
      * @param jobs the maximum number of threads; if 1, the tasks run on the calling thread
      */

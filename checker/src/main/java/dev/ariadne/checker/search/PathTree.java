@@ -3,8 +3,8 @@ package dev.ariadne.checker.search;
 import java.util.Arrays;
 
 /**
- * A tree that records how each configuration was reached. A node is one operation, linearized at some time after its
- * parent.
+ * A tree that records how each configuration was reached. Each node represents one operation, which is linearized after
+ * the operation of its parent node.
  */
 final class PathTree {
     /** The node before any operation. */

@@ -26,7 +26,7 @@ final class PieceIndex {
 
     /**
      * Returns whether no piece is a prefix of another, so that a string has at most one decomposition. Comparing
-     * neighbours suffices, because every piece between a piece and its prefix also has that prefix.
+     * neighbours suffices, because every piece that sorts between a piece and its prefix also has that prefix.
      */
     boolean readable() {
         for (int i = 1; i < sorted.length; i++) {
@@ -42,8 +42,9 @@ final class PieceIndex {
     }
 
     /**
-     * Returns the piece that starts at {@code from} in {@code text}, or {@code NONE}. It must be the last piece that
-     * does not sort after the rest of the text, because any piece in between would have it as a prefix.
+     * Returns the piece that starts at {@code from} in {@code text}, or {@code NONE}. The only candidate is the last
+     * piece that does not sort after the rest of the text. Any piece that sorted between the matching piece and the
+     * text would have the matching piece as a prefix.
      */
     int at(String text, int from) {
         int low = 0;

@@ -98,7 +98,7 @@ final class PlacedOperations {
         return completed[number] != Integer.MAX_VALUE;
     }
 
-    /** Returns the order of events, or null if a hand-made history has duplicate events. */
+    /** Returns the order of events, or null if a manually constructed history has duplicate events. */
     @Nullable
     CompletionClock completions() {
         return CompletionClock.of(invoked, completed);
@@ -147,7 +147,10 @@ final class PlacedOperations {
         }
     }
 
-    /** Returns the operations on needed values as sorted keys, each with the operation's number in its low half. */
+    /**
+     * Returns one sort key for each operation on a needed value, in sorted order. The low half of each key is the
+     * operation's number.
+     */
     private long[] inRow(int[] row) {
         long[] keys = new long[size];
         int count = 0;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Extends {@link QueueZones} to dequeues that found the queue empty, and to indeterminate dequeues that may have
  * removed any element.
  *
- * <p>An empty dequeue needs a <em>gap</em>: a moment at which no element is certainly enqueued and certainly not yet
- * dequeued (Henzinger, Sezgin and Vafeiadis 2013, §4). Only moments just before completions are tried, because more
+ * <p>A dequeue that found the queue empty needs a <em>gap</em>: a moment at which no element is known to be in the
+ * queue (Henzinger, Sezgin and Vafeiadis 2013, §4). Only moments just before completions are tried, because more
  * invocations can only help. Each element then lies entirely between two gaps, and the rules of {@link QueueZones}
  * apply between them.
  *
@@ -138,8 +138,8 @@ final class QueueGaps {
     }
 
     /**
-     * Returns the number of completions after which {@code element} is certainly enqueued, considering only the first
-     * {@code count}.
+     * Returns the number of completions after which {@code element} is certainly enqueued. Only the first {@code count}
+     * completions are considered.
      */
     private int put(int element, int count) {
         int putter = columns.putter[element];
