@@ -97,8 +97,8 @@ final class ElementSet implements SetModel<PersistentMap> {
     }
 
     /**
-     * Returns whether the output agrees with {@code change}, which says whether the set changed. Jepsen's clients only
-     * echo the input, and that output agrees with either answer.
+     * Returns whether the output agrees with {@code change}, which says whether the set changed. Jepsen's clients
+     * return the input as the output, which is consistent with both cases.
      */
     private static boolean saw(Operation operation, boolean change) {
         boolean told = operation.output() instanceof Boolean

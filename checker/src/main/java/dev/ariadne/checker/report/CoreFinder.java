@@ -27,8 +27,8 @@ final class CoreFinder<S> {
     private static final int BY_TWOS_MAX = 24;
 
     /**
-     * The step budget is divided by these numbers to get the limit for one query, and the limit for all quick guesses
-     * together.
+     * Dividing the step budget by this number gives the limit for one query. Dividing it by {@link #GUESSES} gives the
+     * limit for all quick guesses together.
      */
     private static final int QUESTIONS_MIN = 20;
 

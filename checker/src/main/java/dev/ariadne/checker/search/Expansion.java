@@ -339,8 +339,8 @@ final class Expansion {
     }
 
     /**
-     * Finds the operations that exclude the configuration's value, or the value of a pending write that only another
-     * write can mask.
+     * Finds the operations that exclude the configuration's value. Also finds those that exclude the value of an owed
+     * write that another write could hide.
      */
     private void findRefusing(CellProblem cells, int row) {
         for (int word = 0; word < words; word++) {

@@ -11,12 +11,12 @@ import java.util.function.IntToLongFunction;
 /**
  * Builds a valid order for a queue history that {@link QueueZones} has found linearizable.
  *
- * <p>For a FIFO queue, the elements are ordered first. The next element must be one that no remaining element precedes,
- * in either enqueue or dequeue order. Among the elements that are minimal in enqueue order, the one whose dequeue is
- * invoked first is also minimal in dequeue order, because some element must be. Each element is then enqueued as soon
- * as its own enqueue and those of all earlier elements have been invoked, and likewise for dequeues. Both points are
- * within the operations' intervals, or the earlier element with the latest invocation would have been ordered later. No
- * element is dequeued before it is enqueued.
+ * <p>For a FIFO queue, the first step is to order the elements. An element can come next only if no remaining element
+ * precedes it in enqueue order or in dequeue order. Among the elements that are minimal in enqueue order, the one whose
+ * dequeue is invoked first is also minimal in dequeue order, because some element must be minimal in both orders. Each
+ * element is then enqueued as soon as its own enqueue and those of all earlier elements have been invoked, and likewise
+ * for dequeues. Both points lie within the operations' intervals. Otherwise the earlier element with the latest
+ * invocation would have been ordered later. No element is dequeued before it is enqueued.
  */
 final class QueueOrder {
     private static final long NEVER = Integer.MAX_VALUE;
@@ -38,8 +38,9 @@ final class QueueOrder {
      * Like {@link #of(List)}, for a history in which the queue is sometimes empty.
      *
      * @param gaps for each gap, the number of the first operation invoked after it
-     * @param empty for each gap, the dequeues that find the queue empty; for an unordered queue they are preceded by
-     *     the indeterminate dequeues that empty it, which are interchangeable
+     * @param empty for each gap, the dequeues that find the queue empty. For an unordered queue, they are preceded by
+     *     the indeterminate dequeues that remove its remaining elements. Those indeterminate dequeues are
+     *     interchangeable
      * @param lost maps each element that those indeterminate dequeues remove to its gap
      */
     List<Operation> of(List<Operation> operations, int[] gaps, List<List<Integer>> empty, Map<Integer, Integer> lost) {
@@ -129,7 +130,7 @@ final class QueueOrder {
         return taker < 0 ? NEVER : columns.invoked[Math.max(taker, columns.putter[element])];
     }
 
-    /** Iterates over elements in ascending order of some time. */
+    /** Iterates over elements in ascending order of a time that is given for each element. */
     private static final class Ends {
         /** Each key has a time in its upper half and an element in its lower half. */
         private final long[] keys;

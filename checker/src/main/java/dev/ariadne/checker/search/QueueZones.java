@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  * element that is never dequeued counts as dequeued last. A shortest cycle in this relation alternates between enqueue
  * order and dequeue order. Suppose that it is longer than two, with {@code a} enqueued before {@code b}, {@code b}
  * dequeued before {@code c}, and {@code c} enqueued before {@code d}. In an interval order, {@code a} is then enqueued
- * before {@code d}, or {@code c} before {@code b}, and either gives a shorter cycle. A cycle of length two violates
- * rule 3. The elements can therefore be ordered, and {@link QueueOrder} derives an order of the operations.
+ * before {@code d}, or {@code c} is enqueued before {@code b}. Either case gives a shorter cycle. A cycle of length two
+ * violates rule 3. The elements can therefore be ordered, and {@link QueueOrder} derives an order of the operations.
  *
  * <p>Rule 3 first fails when {@code b} has been dequeued and no dequeue of {@code a} has been invoked, because the
- * checker may choose whether an open dequeue takes effect. A dequeue of an unknown element may be omitted, but may also
- * be the only explanation. If there are such dequeues, this class can only confirm an order, and leaves other cases to
- * {@link QueueGaps}.
+ * checker may choose whether an open dequeue takes effect. A dequeue of an unknown element may be omitted from the
+ * order, but it may also be the only way to explain the history. If there are such dequeues, this class can prove that
+ * an order exists but cannot prove a violation. It leaves the remaining cases to {@link QueueGaps}.
  */
 final class QueueZones implements FastPath {
     private static final int NONE = -1;
@@ -163,7 +163,10 @@ final class QueueZones implements FastPath {
         /** For each element, whether its dequeue has completed. */
         private final boolean[] gone;
 
-        /** The elements whose enqueues have completed, in that order. {@link #arrivals} has the completions. */
+        /**
+         * The elements whose enqueues have completed, in order of completion. {@link #arrivals} holds the corresponding
+         * completions.
+         */
         private final int[] arrived;
 
         private final int[] arrivals;

@@ -5,7 +5,7 @@ package dev.ariadne.checker.search;
  * avoids data-dependent branches, which would dominate the cost.
  */
 final class RankedSet {
-    /** The bit set is worth its memory if the range has at most this many events per marked one. */
+    /** The bit set is worth its memory if the range has at most this many events for each event in the set. */
     private static final int SPARSE = 256;
 
     private final int first;
@@ -22,7 +22,7 @@ final class RankedSet {
     RankedSet(int first, int last) {
         this.first = first;
         this.last = last;
-        // One extra word holds the rank of events after the last.
+        // One extra word holds the rank of the events that lie after the last event of the range.
         marks = new long[((last - first + 1) >> 6) + 1];
         ranks = new int[marks.length];
     }

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fast path for single-value objects in which every value is written at most once, by a write or a compare-and-set,
  * and the initial value is never written. Each read then identifies its writer, each compare-and-set identifies its
- * predecessor, and {@link Chains} decides the rest. It does not apply if an operation only excludes a value, as a
- * failed compare-and-set does, because such an operation has no place in a chain.
+ * predecessor, and {@link Chains} checks the resulting order against real time. The fast path does not apply if an
+ * operation only excludes a value, as a failed compare-and-set does, because such an operation has no place in a chain.
  *
- * <p>An open or indeterminate operation counts only if a completed one needs it: its value was read, or was swapped for
- * a value that counts. Any other can be omitted from an order. The operations between it and the next write read or
- * swapped its value, so they are open or indeterminate too, and are omitted with it.
+ * <p>An open or indeterminate operation is needed only if its value was read by a completed operation, or was swapped
+ * for the value of a needed operation. Any other such operation can be omitted from an order. The operations between
+ * the omitted operation and the next write read or swapped its value, so they are open or indeterminate too, and are
+ * omitted with it.
  */
 final class RegisterZones implements FastPath {
     @Override
@@ -38,7 +39,7 @@ final class RegisterZones implements FastPath {
         final ValueNumbers values = new ValueNumbers();
 
         /**
-         * For each value, the number of the value that its compare-and-set expected, plus one. Zero or a missing entry
+         * For each value, 1 plus the number of the value that its compare-and-set expected. Zero or a missing entry
          * means an unconditional write.
          */
         private int[] found = new int[0];
@@ -94,8 +95,8 @@ final class RegisterZones implements FastPath {
         private final Chains chains;
 
         /**
-         * The values whose writes a completion has made necessary. Each is followed by the value that its own
-         * compare-and-set expected.
+         * The values whose writes must have taken effect to explain a completion. Each value is followed by the value
+         * that its own compare-and-set expected.
          */
         private int[] needed = new int[4];
 

@@ -115,7 +115,7 @@ final class SetMember {
         }
     }
 
-    /** Removes each state that differs from another only by using more indeterminate operations. */
+    /** Removes each state that differs from another state only in that it has used more indeterminate operations. */
     private static long[] minimal(long[] states) {
         long[] minimal = Arrays.stream(states)
                 .distinct()

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for sets with removals. Elements are independent between two reads. Instead of every possible state of
- * the set, it therefore tracks the possible states of each {@link SetMember}, and which reads have been linearized.
+ * The fast path for sets with removals. Elements are independent between two reads. Instead of tracking every possible
+ * state of the set, this class therefore tracks the possible states of each {@link SetMember}. It also tracks which
+ * reads have been linearized.
  *
  * <p>As in {@link Frontier}, an operation is linearized at its completion, or earlier only to enable another one. An
  * open read must precede a completion only if that completion changes its result, or if a read with a different result
@@ -179,7 +180,7 @@ final class SetReads implements FastPath {
             return true;
         }
 
-        /** Linearizes the change in a slot, after any number of reads. */
+        /** Linearizes the change in the given slot, optionally preceded by any number of open reads. */
         private void change(
                 Candidate from,
                 int element,
@@ -208,7 +209,10 @@ final class SetReads implements FastPath {
             }
         }
 
-        /** Linearizes the read in a slot after any number of other reads, unless it is already linearized. */
+        /**
+         * Linearizes the read in the given slot, optionally preceded by any number of other open reads. Does nothing if
+         * the read is already linearized.
+         */
         private void read(Candidate from, int slot, Set<Candidate> next, Set<Candidate> tried) {
             if (steps++ > budget) {
                 return;

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fast path for sets in which each element is added once and never removed, and reads return the whole set.
  *
- * <p>The results of any two reads must then be nested. The operations therefore form layers, one for each observed
- * size: first the newly seen additions in any order, and then the reads of that size. The last layer holds the
- * additions that no read saw. Operations within a layer can follow real time. A valid order exists if and only if no
- * operation completed before the invocation of one in an earlier layer, and no read before an addition of its own
- * layer. When a read completes, this requires that:
+ * <p>Of any two reads, one must then return a subset of the other's elements. The operations therefore form layers, one
+ * for each observed size. A layer consists of the newly seen additions in any order, followed by the reads of that
+ * size. The last layer holds the additions that no read saw. Operations within a layer can follow real time. A valid
+ * order exists if and only if no operation completed before the invocation of an operation in an earlier layer, and no
+ * read completed before the invocation of an addition in its own layer. When a read completes, this requires that:
  *
  * <ul>
  *   <li>The addition of every element that it saw has been invoked.
@@ -112,8 +112,8 @@ final class SetZones implements FastPath {
         private final int[] added;
 
         /**
-         * For each element, the size of the smallest read that saw it. A read of size s saw the elements for which this
-         * is at most s.
+         * For each element, the size of the smallest read that saw it. A read of size s saw the elements whose entry in
+         * this array is at most s.
          */
         private final int[] layer;
 

@@ -1,21 +1,24 @@
 package dev.ariadne.checker.search;
 
 /**
- * A depth-first search that follows one configuration at a time, where {@link Frontier} follows all of them. In a
+ * A depth-first search that follows one configuration at a time, whereas {@link Frontier} follows all of them. In a
  * linearizable history, most choices are either right or quickly found to be wrong.
  *
- * <p>If backtracking does not help within a few steps, the search takes a detour: from an earlier choice, it follows
- * all configurations past the event where it was stuck. Alternatively it proves that no configuration that is possible
- * at some earlier point can pass that event.
+ * <p>If backtracking does not help within a few steps, the search takes a detour. It returns to an earlier choice, and
+ * from there it follows all configurations past the event where it was stuck. The detour may instead prove that this
+ * event cannot be explained from any configuration that is possible at some earlier point.
  */
 final class SinglePathSearch {
     /** The number of choices kept for backtracking. Beyond that, the older half is discarded. */
     private static final int DEPTH = 128;
 
-    /** The number of choices by which the first fallback to a full search goes back. It doubles with each attempt. */
+    /**
+     * The number of choices that the first detour undoes before it follows all configurations. It doubles with each
+     * attempt.
+     */
     private static final int DETOUR = 8;
 
-    /** The step budget of the first fallback to a full search. It is multiplied by {@link #MORE} with each attempt. */
+    /** The step budget of the first detour. It is multiplied by {@link #MORE} with each attempt. */
     private static final long DETOUR_STEPS = 4_000;
 
     private static final int MORE = 4;
@@ -150,7 +153,10 @@ final class SinglePathSearch {
         }
     }
 
-    /** Takes the next alternative of the latest choice that has one left. Returns {@code STUCK} if none has. */
+    /**
+     * Finds the latest choice that still has an untried alternative, and takes that alternative. Returns {@code STUCK}
+     * if there is no such choice.
+     */
     private Frontier.Move choose() {
         while (true) {
             int place = places[depth - 1];
@@ -222,8 +228,8 @@ final class SinglePathSearch {
     }
 
     /**
-     * Follows all configurations from the latest choice past the farthest completion, and keeps one. Returns whether
-     * that succeeded.
+     * Follows all configurations from the latest choice until they have passed the farthest completion, and then keeps
+     * one configuration. Returns whether that succeeded.
      */
     private boolean passes(long stepsMax) {
         allow(stepsMax);
@@ -234,7 +240,10 @@ final class SinglePathSearch {
         return true;
     }
 
-    /** Returns whether no configuration that is possible before the latest choice can pass the farthest completion. */
+    /**
+     * Returns true if the farthest completion cannot be explained from any configuration that is possible before the
+     * latest choice.
+     */
     private boolean isBlocked(long stepsMax) {
         if (!problem.seesAhead || !(problem instanceof CellProblem cells)) {
             return false;

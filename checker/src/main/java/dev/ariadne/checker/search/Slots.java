@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns a slot to each open operation, from its invocation to its completion. Slots are reused, so a set of open
- * operations is a bit mask that is only as wide as the concurrency. This class also maintains masks that classify the
- * open operations.
+ * operations is a bit mask that needs only as many bits as there are concurrent operations. This class also maintains
+ * masks that classify the open operations.
  */
 final class Slots {
     static final int NONE = -1;
@@ -59,7 +59,10 @@ final class Slots {
     /** The operations that succeed before the lookahead limit. */
     long[] answering = new long[1];
 
-    /** The writes that need not be linearized once another write is, because that write masks them. */
+    /**
+     * The writes that need not be linearized once another write has been linearized, because that other write hides
+     * them.
+     */
     long[] unseen = new long[1];
 
     /** Operations that must precede some equivalent operation. */
@@ -118,8 +121,8 @@ final class Slots {
     }
 
     /**
-     * Returns one word of the mask of operations that require {@code state} or no value. The state may be the one that
-     * stands for all values that no longer matter.
+     * Returns one word of the mask of operations that either require {@code state} or require no particular value.
+     * {@code state} may be the special state that represents all values that no longer matter.
      */
     long content(int state, int word) {
         return cells == null ? -1L : requiring[state * words + word] | ~demanding[word];
@@ -400,7 +403,10 @@ final class Slots {
         words = wider;
     }
 
-    /** Returns a copy of an array of masks with twice the words per mask and the given number of masks. */
+    /**
+     * Returns a copy of an array of masks. The copy has {@code rows} masks, and each mask has twice as many words as
+     * before.
+     */
     private long[] wide(long[] masks, int rows) {
         long[] wide = new long[rows * 2 * words];
         for (int at = 0; at < masks.length; at++) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Enumerates the sets of additions that make up a given difference. */
+/** Enumerates the sets of additions whose total equals a given difference between two observed sums. */
 final class SumStep {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final int NONE = -1;
@@ -36,7 +36,7 @@ final class SumStep {
      */
     private int[] twin = new int[0];
 
-    /** For each index, the sums that the additions from that index on can make. */
+    /** For each index, the sums that can be formed from the additions at that index and later indices. */
     private BitSet[] reachable = new BitSet[0];
 
     private boolean[] taken = new boolean[0];
@@ -123,7 +123,10 @@ final class SumStep {
         return terms.completed[number] > horizon ? NEVER : terms.completed[number];
     }
 
-    /** Returns false for an indeterminate addition if there are already as many of that amount as could be used. */
+    /**
+     * Returns false for an indeterminate addition if there are already enough indeterminate additions of the same
+     * amount, so that one more could not be used.
+     */
     private boolean mayBeOfUse(int number) {
         if (completed(number) < NEVER || terms.invoked[number] > lastRead) {
             return true;

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 
 /**
  * A backtracking search for the additions that lead from each observed sum to the next. Reads of the same sum are
- * grouped. An addition between two groups must be invoked before the later sum is due, and one that has completed by
- * then must be included. Among interchangeable additions, the one that completes first is taken first. Indeterminate
- * ones come last, because they are optional.
+ * grouped. An addition between two groups must be invoked before the counter has to reach the later sum. An addition
+ * that has completed by then must be included. Among interchangeable additions, the one that completes first is taken
+ * first. Indeterminate ones come last, because they are optional.
  */
 final class SumSteps {
     enum Found {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is an open-addressing hash table. The first probe uses the low bits of the hash, so that consecutive values
  * are adjacent in memory. Later probes mix in the other bits, so that values with a regular spacing do not keep
- * colliding. If many values have the same hash, which takes malicious input, it switches to the JDK's map, whose
- * buckets are trees.
+ * colliding. If many values have the same hash, which happens only with malicious input, this class switches to the
+ * JDK's map, whose buckets are trees.
  */
 final class ValueNumbers {
     private static final Object NIL = new Object();
@@ -20,8 +20,8 @@ final class ValueNumbers {
     private static final int COLLISIONS_MAX = 32;
 
     /**
-     * Each slot holds a number plus one, or 0. Invariant: the length is a power of two, and at most half of the slots
-     * are used.
+     * Each slot holds a value's number plus one, or 0 if the slot is free. Invariant: the length is a power of two, and
+     * at most half of the slots are used.
      */
     private int[] slots = new int[64];
 
@@ -36,7 +36,10 @@ final class ValueNumbers {
         return size;
     }
 
-    /** Returns the value with a number. For nil, it returns a placeholder that {@link #of} maps to the same number. */
+    /**
+     * Returns the value that has the given number. For nil, it returns a placeholder that {@link #of} maps to the same
+     * number.
+     */
     Object value(int number) {
         return values[number];
     }

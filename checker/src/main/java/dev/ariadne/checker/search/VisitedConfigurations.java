@@ -14,7 +14,10 @@ final class VisitedConfigurations {
 
     private int size;
 
-    /** An open-addressing table of row + 1. Invariant: at least half of the entries are 0. */
+    /**
+     * An open-addressing hash table that stores each row's number plus 1. Invariant: at least half of the entries are
+     * 0.
+     */
     private int[] index = new int[2 * FEW];
 
     VisitedConfigurations(int words) {

@@ -10,9 +10,9 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * A depth-first search for an order that never visits a configuration twice, because the same linearized operations and
- * state allow the same continuations (Lowe 2016, §3). It follows one order at a time, so it suits objects with too many
- * states for a {@link FrontierEngine}.
+ * A depth-first search for an order of the operations. It never visits a configuration twice, because the possible
+ * continuations depend only on the linearized operations and the state (Lowe 2016, §3). It follows one order at a time,
+ * so it suits objects with too many states for a {@link FrontierEngine}.
  *
  * <p>The next operation must have been invoked before the first unexplained completion (Wing and Gong 1993). Successful
  * operations are tried first, in order of completion. Indeterminate ones are tried last, because they are optional.
@@ -249,8 +249,8 @@ public final class WingGongLowe implements Engine {
 
         /**
          * Undoes the last choice. If that choice was a read, this also undoes the previous choice. No alternative can
-         * succeed where the read failed, because a legal read could be moved to the front of it. Returns false if no
-         * choice is left.
+         * succeed where the read failed, because a legal read could be moved to the front of that alternative. Returns
+         * false if no choice is left.
          */
         private boolean retreat() {
             boolean onlyChoice = true;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 
 /**
  * One valid order of an object's events so far, repaired incrementally. It contains all successful operations and some
- * open ones, and respects real time and the recorded outputs. Most completions fit with a small change near the end. If
- * none of the repairs here works, a search must decide whether another order exists.
+ * open ones, and respects real time and the recorded outputs. Most completions require only a small change near the end
+ * of the order. If none of the repairs here works, a search must decide whether another order exists.
  */
 final class Witness {
     private Problem problem;
@@ -168,8 +168,8 @@ final class Witness {
     }
 
     /**
-     * Returns whether real time allows inserting an operation at position {@code at}. The caller has checked the
-     * position after it.
+     * Returns whether real time allows inserting an operation at position {@code at}. The caller has already checked
+     * position {@code at + 1}.
      */
     private boolean mayComeAt(int at, int operation) {
         return at == size || problem.completed[order[at]] > problem.invoked[operation];
@@ -254,8 +254,8 @@ final class Witness {
     }
 
     /**
-     * Inserts {@code operation} at {@code at}, and moves the runs up to {@code end} that must precede it in front of
-     * its run.
+     * Inserts {@code operation} at position {@code at}. Any runs up to position {@code end} that must precede the
+     * operation are moved in front of the operation's own run.
      */
     private boolean move(CellProblem cells, int at, int end, int operation) {
         int from = at - 1;
@@ -278,7 +278,8 @@ final class Witness {
         makeRoom(length);
         int later = length;
         int earlier = 0;
-        // Scan the runs backwards. Runs that stay collect at the end of tried, and runs that move collect in reverse.
+        // Scan the runs backwards. Runs that stay in place are collected at the end of the array `tried`. Runs that
+        // move are collected in reverse order.
         for (int last = end; last > to; ) {
             int first = last - 1;
             while (!begins(cells, first)) {

@@ -8,8 +8,9 @@ import java.util.List;
 
 /**
  * An engine that uses only the fast paths. It checks registers, strings, queues and grow-only sets with unique values
- * in about linear time, without a search (for registers, see Gibbons and Korach 1997). It checks other sets element by
- * element, and counters read by read. It rejects all other histories.
+ * in about linear time, without a search (for registers, see Gibbons and Korach 1997). For other sets, it tracks each
+ * element separately. For counters, it searches for the additions between each read and the next. It rejects all other
+ * histories.
  */
 @Internal
 public final class Zones implements Engine {

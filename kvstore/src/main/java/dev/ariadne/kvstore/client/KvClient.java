@@ -79,8 +79,8 @@ public final class KvClient {
         long firstAttempt;
 
         /**
-         * The attempts to send {@link #body} that no server has refused. Each of them may have arrived or may still
-         * arrive.
+         * The attempts to send {@link #body} that have not been rejected by a server. Each of them may have arrived or
+         * may still arrive.
          */
         final TreeSet<Long> unrefused = new TreeSet<>();
 
@@ -93,7 +93,9 @@ public final class KvClient {
         /** The length of the next backoff, before jitter. */
         long backoffNanos;
 
-        /** Whether the last attempt followed a leader hint. Following two hints in a row could lead in a circle. */
+        /**
+         * Whether the last attempt followed a leader hint. Following two hints in a row could cause a redirect loop.
+         */
         boolean followedHint;
 
         KvReply.@Nullable Reason lastRefusal;
@@ -157,7 +159,8 @@ public final class KvClient {
     }
 
     /**
-     * Handles a reply. Late replies, duplicates and replies to an earlier incarnation of the client are safe to pass.
+     * Handles a reply. The caller may safely pass late replies, duplicates, and replies to an earlier incarnation of
+     * the client.
      */
     public Optional<Action> onReply(long now, NodeId from, KvReply reply) {
         long answered = reply.id().attempt();
@@ -234,8 +237,8 @@ public final class KvClient {
 
     /**
      * Switches to a random node once the backoff has reached its maximum, so that the client cannot stay stuck. A node
-     * that is busy for that long may be a deposed leader, and removed nodes may redirect the client to each other in a
-     * cycle. {@code CHANGE_REFUSED} is exempt, because only a leader returns it.
+     * that stays busy for that long may be a deposed leader. Nodes that were removed from the cluster may also redirect
+     * the client to each other in a cycle. {@code CHANGE_REFUSED} is exempt, because only a leader returns it.
      */
     private void turnAstray(Call call) {
         if (call.backoffNanos >= config.backoffNanosMax() && call.lastRefusal != KvReply.Reason.CHANGE_REFUSED) {

@@ -16,7 +16,7 @@ public sealed interface KvOperation extends Operation {
     /** The maximum length of a value, in bytes. */
     int VALUE_BYTES_MAX = 1 << 20;
 
-    /** The maximum number of pairs on a page, and of changes in the result of a watch. */
+    /** The maximum number of pairs on a page. It also limits the number of changes in the result of a watch. */
     int PAGE_MAX = 1000;
 
     /** An operation that may modify one key. It must take effect at most once, even if it is retried. */
@@ -58,8 +58,8 @@ public sealed interface KvOperation extends Operation {
 
     /**
      * Waits for changes to keys that start with a prefix, and returns them in the order in which they took effect,
-     * without gaps. A node serves a watch from the state that it has applied. A client that continues after the
-     * result's revision misses no change, even if it switches to another node.
+     * without gaps. A node serves a watch from the state that it has applied. If a client starts its next watch after
+     * the result's revision, it misses no change, even if it switches to another node.
      *
      * @param after only changes after this revision are returned
      * @param limit the maximum number of changes, from 1 to {@link #PAGE_MAX}

@@ -9,22 +9,23 @@ import java.util.List;
  * Finds strongly connected components in one pass without recursion (Tarjan 1972, in the variant of Pearce 2016 that
  * needs one number per node).
  *
- * <p>For real time, each invocation has a node with edges to its transaction and to the next invocation. A transaction
- * has an edge to the first invocation after its completion. A constant number of edges per transaction thus represents
- * the whole real-time order.
+ * <p>To represent real-time order, each invocation has a node with edges to its transaction and to the next invocation.
+ * A transaction has an edge to the first invocation after its completion. A constant number of edges per transaction
+ * thus represents the whole real-time order.
  */
 final class Components {
     private final Digraph graph;
 
     /**
-     * Nodes below this number are transactions, and a component needs two of them. The other nodes only connect
-     * transactions.
+     * Nodes with lower numbers than this are transactions. A component is reported only if it contains at least two
+     * transactions. The other nodes only connect transactions.
      */
     private final int members;
 
     /**
-     * For each node: 0 if it is unvisited, the lowest visit number that it reaches while its component is open, and
-     * afterwards the component's number, which is greater than all visit numbers.
+     * The rank of each node. It is 0 while the node is unvisited. While the node's component is open, it is the lowest
+     * visit number that the node reaches. Afterwards it is the component's number, which is greater than all visit
+     * numbers.
      */
     private final int[] rank;
 

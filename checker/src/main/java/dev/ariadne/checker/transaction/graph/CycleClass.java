@@ -3,7 +3,10 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.Internal;
 import java.util.List;
 
-/** The classes of cycles that isolation levels forbid, worst first, defined by their dependencies (Adya 1999). */
+/**
+ * The classes of cycles that isolation levels forbid, worst first. Each class is defined by the kinds of dependencies
+ * in the cycle (Adya 1999).
+ */
 @Internal
 public enum CycleClass {
     /** Only ww edges. */
@@ -74,8 +77,8 @@ public enum CycleClass {
     }
 
     /**
-     * Returns whether a closed path in this state belongs to this class, and has a time edge if {@code timed} requires
-     * one.
+     * Returns whether a closed path that leaves the automaton in {@code state} belongs to this class. If {@code timed}
+     * is true, the path must also have a process or real-time edge.
      */
     boolean ends(int state, boolean timed) {
         if (timed && (state & TIMED) == 0) {

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the shortest cycle of each class in each component, worst class first. It skips a class that is implied by one
- * already found in the same component.
+ * Finds the shortest cycle of each class in each component, worst class first. It skips a class if a cycle that was
+ * already found in the same component implies that class.
  */
 @Internal
 public final class CycleFinder {
     /** The maximum number of edges to examine for each class in a component. */
     private static final long STEPS_MAX = 20_000_000;
 
-    /** Larger components are first tested for whether they can contain a cycle of the class. */
+    /** A component that is larger than this is first tested to see whether it can contain a cycle of the class. */
     private static final int SMALL = 12;
 
     private static final int CYCLES_MAX = 1_000;

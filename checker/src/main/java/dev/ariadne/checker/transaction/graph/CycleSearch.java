@@ -21,14 +21,18 @@ final class CycleSearch {
     private long steps;
 
     /**
-     * For each node and automaton state, the number of the last start node from which the search reached it, plus 1.
+     * For each node and automaton state, 1 plus the number of the last start node from which the search reached that
+     * pair.
      */
     private int[] reached = new int[0];
 
     /** For each junction and state, the node from which it was first reached. */
     private int[] passed = new int[0];
 
-    /** Marks the transactions that have a data dependency on the current one, using the stamp {@link #relation}. */
+    /**
+     * Marks the transactions that have a data dependency on the current transaction. A marked entry equals
+     * {@link #relation}.
+     */
     private int[] related = new int[0];
 
     private int relation;
@@ -200,7 +204,10 @@ final class CycleSearch {
         }
     }
 
-    /** Follows the time edges to later transactions, except to those with a data dependency. */
+    /**
+     * Follows the process and real-time edges to later transactions. It skips transactions that also have a data
+     * dependency on this node.
+     */
     private void followTime(int node, int state, int at) {
         if (state < 0) {
             return;
@@ -222,7 +229,10 @@ final class CycleSearch {
         }
     }
 
-    /** Marks every target of a node, also through junctions, as dependent on a transaction. */
+    /**
+     * Marks every target of a node as dependent on {@code transaction}, including the targets that are reached through
+     * junctions.
+     */
     private void mark(int node, int transaction) {
         relation += node == transaction ? 1 : 0;
         for (int edge = region.start(node); edge < region.end(node); edge++) {

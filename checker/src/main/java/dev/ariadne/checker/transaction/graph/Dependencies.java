@@ -71,8 +71,8 @@ public final class Dependencies {
     }
 
     /**
-     * Like {@link #prefix}, and also requires that no transaction wrote a key that another had written since its
-     * snapshot.
+     * Like {@link #prefix}, and also forbids a transaction to write a key that another transaction has written since
+     * the first transaction's snapshot.
      */
     public boolean snapshotIsolation(Time time) {
         return !hasCycle(time, ForbiddenCycles.SNAPSHOT_ISOLATION);

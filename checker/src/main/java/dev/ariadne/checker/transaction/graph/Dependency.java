@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The reasons why one transaction precedes another, strongest first. If a pair has several, the strongest counts, so
- * that a cycle is classified as the worst anomaly that it proves.
+ * The reasons why one transaction precedes another, strongest first. If two transactions have several dependencies,
+ * only the strongest is used, so that a cycle is classified as the worst anomaly that it proves.
  */
 public enum Dependency {
-    /** The second transaction installed the version directly after one of the first. */
+    /** The second transaction installed the version that directly follows a version of the first transaction. */
     WW(0),
     /** The second transaction read a version that the first wrote. */
     WR(1),

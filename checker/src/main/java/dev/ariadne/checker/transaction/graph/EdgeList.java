@@ -6,8 +6,9 @@ import dev.ariadne.checker.transaction.history.Ints;
 /**
  * Collects edges in the order in which they are found.
  *
- * <p>The nodes are the transactions of a scope, numbered from 0, followed by junctions. If each of many transactions
- * precedes each of many others for the same reason, a junction between them avoids a quadratic number of edges.
+ * <p>The nodes are the transactions of a scope, numbered from 0, followed by junctions. A junction is an auxiliary
+ * node. If every transaction of one group precedes every transaction of another group for the same reason, a junction
+ * between the groups avoids a quadratic number of edges.
  */
 @Internal
 public final class EdgeList {
@@ -30,8 +31,8 @@ public final class EdgeList {
     }
 
     /**
-     * Adds a ww, wr or rw edge between junctions or transactions, which are given by their numbers in the history.
-     * Self-edges and edges that leave the scope are ignored.
+     * Adds a ww, wr or rw edge between two nodes, each of which is a junction or a transaction. Transactions are
+     * identified by their numbers in the history. Self-edges and edges that leave the scope are ignored.
      */
     public void add(int first, int second, Dependency kind) {
         int begin = node(first);

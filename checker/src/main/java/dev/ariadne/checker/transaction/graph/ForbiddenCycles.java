@@ -3,9 +3,9 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.Ints;
 
 /**
- * Decides whether a region has a cycle that a level forbids, using only strongly connected components. A level
- * restricts which edges may follow each other, so each transaction has two copies: a free one for paths that may
- * continue with an antidependency, and a bound one for paths that may not.
+ * Decides whether a region has a cycle that a level forbids. It needs only to compute strongly connected components. A
+ * level restricts which edges may follow each other, so each transaction has two copies. The <em>free</em> copy is for
+ * paths that may continue with an antidependency, and the <em>bound</em> copy is for paths that may not.
  */
 enum ForbiddenCycles {
     /** Cycles of ww edges. */
@@ -13,7 +13,7 @@ enum ForbiddenCycles {
     /** Cycles of ww and wr edges. */
     READ_COMMITTED,
     /**
-     * Cycles in which an rw edge follows only a wr or time edge, so that the missed write must have been in the
+     * Cycles in which every rw edge directly follows a wr or time edge, so that the missed write must have been in the
      * snapshot.
      */
     PREFIX,

@@ -6,17 +6,17 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 /**
  * The dependency graph of a history, as adjacency lists with implicit time edges.
  *
- * <p>Real time needs no explicit edges. Transactions are numbered in order of invocation, so those invoked after a
- * given completion are all transactions from some number on.
+ * <p>Real time needs no explicit edges. Transactions are numbered in order of invocation, so the transactions that were
+ * invoked after a given completion have consecutive numbers up to the last one.
  */
 @Internal
 public final class Graph {
     /** The time edges that the graph includes. */
     public enum Time {
         NONE,
-        /** From each committed transaction to the next committed one of its process. */
+        /** Edges from each committed transaction to the next committed transaction of its process. */
         PROCESS,
-        /** From each committed transaction to all that were invoked after it completed. */
+        /** Edges from each committed transaction to all transactions that were invoked after it completed. */
         REALTIME;
 
         /** Returns this kind of time edges, or process order if the history has no real time. */
@@ -36,7 +36,8 @@ public final class Graph {
     private final int[] edges;
 
     /**
-     * For each transaction, the first one invoked after it committed, or the number of transactions if there is none.
+     * For each transaction, the first transaction that was invoked after it committed, or the number of transactions if
+     * there is none.
      */
     private final int[] after;
 

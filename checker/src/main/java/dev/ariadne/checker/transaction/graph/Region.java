@@ -122,7 +122,7 @@ final class Region {
         return start[node + 1];
     }
 
-    /** Returns whether an edge is the strongest of those with the same ends. */
+    /** Returns whether an edge is the strongest of all edges that have the same source and target. */
     boolean counts(int edge, int node) {
         return edge == start[node] || target(edge - 1) != target(edge);
     }
@@ -136,8 +136,8 @@ final class Region {
     }
 
     /**
-     * Returns the first member invoked after this one completed, or the number of members if there is none or no real
-     * time.
+     * Returns the first member invoked after this one completed. Returns the number of members if there is no such
+     * member, or if real time is not used.
      */
     int after(int member) {
         return after == null ? members.length : after[member];

@@ -59,7 +59,7 @@ final class FastReader {
         return new FastReader(in, new TransactionRecorder(kind), json, new HashMap<>()).events();
     }
 
-    /** In JSON, the first brace is followed by a string. */
+    /** Detects JSON, in which the first brace is followed by a string. */
     private static boolean looksLikeJson(TextBuffer in) throws IOException {
         int offset = 0;
         int c = in.ahead(offset);
@@ -189,7 +189,7 @@ final class FastReader {
         throw new UnusualException();
     }
 
-    /** Completes a transaction. If {@code steps} is null, they are parsed from the input. */
+    /** Completes a transaction. If {@code steps} is null, the steps are parsed from the input. */
     private void complete(int process, Outcome outcome, byte @Nullable [] steps) throws IOException, UnusualException {
         if (open[process] == NOT_OPEN) {
             throw new UnusualException();

@@ -40,7 +40,7 @@ final class TextBuffer {
         at++;
     }
 
-    /** Consumes one or more digits and returns their value, or -1 if there are more than nine. */
+    /** Consumes one or more digits and returns their value. Returns -1 if there are more than nine digits. */
     int digits() throws IOException {
         int number = 0;
         int count = 0;

@@ -36,12 +36,12 @@ public final class TransactionHistory {
     private final int[] invoked;
     private final int[] ended;
 
-    /** The first step of each transaction. {@link #to} has the step after its last. */
+    /** The first step of each transaction. {@link #to} holds the index just past each transaction's last step. */
     private final int[] from;
 
     private final int[] to;
 
-    /** The key of each step, which is complemented for a read. */
+    /** The key of each step. For a read, the array holds the key's bitwise complement. */
     private final int[] keys;
 
     private final int[] values;
@@ -49,7 +49,7 @@ public final class TransactionHistory {
     /** The transaction of each step. */
     private final int[] owners;
 
-    /** The results of list reads, each as its length followed by its elements. */
+    /** The results of list reads. Each result is stored as its length followed by its elements. */
     private final int[] elements;
 
     private final List<String> remarks;
@@ -188,8 +188,8 @@ public final class TransactionHistory {
     }
 
     /**
-     * Returns the number of the value that a step wrote or read from a register. For a list read, it returns a handle
-     * for {@link #length} and {@link #element}. It returns {@link #UNKNOWN} for a read whose result is unknown.
+     * Returns the number of the value that a step wrote, or that it read from a register. For a list read, it returns a
+     * handle for {@link #length} and {@link #element}. It returns {@link #UNKNOWN} for a read whose result is unknown.
      */
     public int value(int step) {
         return values[step];

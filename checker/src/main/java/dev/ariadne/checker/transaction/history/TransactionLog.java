@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the steps of concurrent transactions as clients run them. Record a write before sending it, because others
- * may see it before its own commit is acknowledged. This class is not thread-safe.
+ * Records the steps of concurrent transactions as clients run them. Record a write before sending it, because other
+ * transactions may see the write before its commit is acknowledged. This class is not thread-safe.
  */
 public final class TransactionLog {
     private record Step(

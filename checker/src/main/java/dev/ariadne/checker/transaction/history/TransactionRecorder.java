@@ -43,7 +43,10 @@ public final class TransactionRecorder {
     final Ints elements = new Ints(0);
     final Numbering processNames = new Numbering();
 
-    /** The client's id by process number, for processes whose id in the history is not the one to display. */
+    /**
+     * Maps a process number to its client's id. It contains only the processes that reports show under a different id
+     * than the one in the history.
+     */
     final Map<Integer, Object> clientIds = new LinkedHashMap<>();
 
     final Numbering keyNames = new Numbering();

@@ -73,8 +73,8 @@ public final class IsolationChecker {
     }
 
     /**
-     * Names the anomaly that proves a history not serializable. It is reported as G2 if its own class of cycle would
-     * rule out a level that is known to hold.
+     * Names the anomaly that proves a history not serializable. If the anomaly's own cycle class would rule out a level
+     * that is known to hold, the anomaly is reported as G2 instead.
      */
     private static Occurrence named(Occurrence contradiction, Map<ConsistencyModel, Decision> decisions) {
         Set<ConsistencyModel> excluded =

@@ -8,9 +8,9 @@ import dev.ariadne.checker.transaction.model.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks transactions while a system runs them. It checks the whole history whenever that has grown by a quarter, so
- * the total cost is that of a few full checks, and a violation is found soon after it occurs. {@link #verdict} checks
- * immediately.
+ * Checks transactions while a system runs them. It checks the whole history whenever the history has grown by a
+ * quarter. The total cost therefore equals that of a few full checks, and a violation is found soon after it occurs.
+ * {@link #verdict} checks immediately.
  */
 public final class OnlineIsolation {
     private static final int FIRST = 32;

@@ -6,10 +6,10 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
  * Orders all transactions so that real time and nearly all dependencies point forward. A cycle must contain a backward
- * dependency, so only the transactions between the ends of one need to be in the graph.
+ * dependency, so only the transactions that lie between the two ends of such a dependency need to be in the graph.
  *
- * <p>Transactions are placed in order of completion, but each comes after the transactions on which it depends, if they
- * had begun by its completion.
+ * <p>Transactions are placed in order of completion, with one exception. A transaction is placed after any transaction
+ * on which it depends, provided that the other transaction had begun before this one completed.
  */
 final class CommitOrder {
     /** The position of a transaction while its predecessors are being placed. */
@@ -31,7 +31,10 @@ final class CommitOrder {
     /** The completion event of the transaction that is being placed. */
     private int now;
 
-    /** The current step of the open transaction. {@link #reader} is the current read that must precede it, plus 1. */
+    /**
+     * The current step of the open transaction. {@link #reader} is 1 plus the read that is being examined, which must
+     * precede this step.
+     */
     private int step;
 
     private int reader;

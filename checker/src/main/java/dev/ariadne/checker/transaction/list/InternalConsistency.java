@@ -5,8 +5,9 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Phenomenon;
 
 /**
- * Checks a transaction's internal consistency. A read must show the transaction's previous read and its appends since
- * then, and none of its later appends.
+ * Checks a transaction's internal consistency. A read must return the result of the transaction's previous read,
+ * followed by the elements that the transaction has appended since then. It must not contain elements that the
+ * transaction appends later.
  */
 final class InternalConsistency {
     /** Receives anomalies. */
@@ -60,7 +61,10 @@ final class InternalConsistency {
         return EdnWriter.excerpt(history.keyName(history.key(step)));
     }
 
-    /** Returns whether a read equals the transaction's previous read, if any, followed by its appends since then. */
+    /**
+     * Returns whether a read returns the result of the transaction's previous read, if any, followed by the elements
+     * that the transaction has appended since then.
+     */
     private boolean followsFromBefore(int read) {
         int key = history.key(read);
         int list = history.value(read);

@@ -32,7 +32,8 @@ final class ListAnomalies {
     private final Ints replaced = new Ints(0);
 
     /**
-     * For each key, the first step, last step and last append of the current or an earlier transaction, each plus 1.
+     * For each key, this array and the next two hold the first step, the last step and the last append on that key,
+     * each plus 1. The entries belong to the current transaction or to an earlier one.
      */
     private final int[] firstTouch;
 
@@ -187,8 +188,8 @@ final class ListAnomalies {
     }
 
     /**
-     * Finds lost updates: versions that two transactions read and then appended to. Without other anomalies, the two
-     * are on a cycle.
+     * Finds lost updates: versions that two transactions read and then appended to. If there are no other anomalies,
+     * the two transactions lie on a cycle.
      */
     private void updates(Scope suspects) {
         Scope scope = versions.clean() && !futureRead ? suspects : Scope.all(history);

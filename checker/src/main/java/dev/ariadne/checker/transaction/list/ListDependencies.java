@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Derives dependencies from list versions, among the transactions that may be on cycles. Aborted transactions have
- * none.
+ * Derives dependencies from list versions, among the transactions that may be on cycles. Aborted transactions have no
+ * dependencies.
  *
  * <p>An append that no read shows comes after everything in the longest read, and after every transaction that read
  * that version. The order among such appends is unknown.

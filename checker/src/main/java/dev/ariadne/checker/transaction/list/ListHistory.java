@@ -85,8 +85,8 @@ public final class ListHistory implements Inference {
 
     /**
      * Decides snapshot isolation. Looking for cycles suffices, unless two transactions on a cycle appended to the same
-     * key and no read shows those appends. One of them must commit before the other begins, and a search has to
-     * determine which.
+     * key and no read shows those appends. One of the two transactions must commit before the other begins, and a
+     * search has to determine which comes first.
      */
     private Decision snapshotIsolation(Time time) {
         if (!dependencies.snapshotIsolation(time)) {

@@ -19,7 +19,7 @@ final class Versions {
     private final TransactionHistory history;
     private final AppendIndex appends;
 
-    /** The longest read of each key, as a list of the history, or -1 if all reads are empty. */
+    /** The longest read of each key, as a list handle of the history, or -1 if all reads of the key are empty. */
     private final int[] longest;
 
     /** The step of each key's longest read, if it has one. */
@@ -40,7 +40,9 @@ final class Versions {
     /** The version that each append installed or each read returned. */
     private final int[] places;
 
-    /** The heads of linked lists of each version's reads, latest first. {@link #readersBefore} has the links. */
+    /**
+     * For each version, the head of a linked list of its reads, latest first. {@link #readersBefore} holds the links.
+     */
     private final int[] lastReaders;
 
     private final int[] readersBefore;
@@ -203,19 +205,19 @@ final class Versions {
     }
 
     /**
-     * Returns the last append of another transaction that a read saw, or -1 if there is none or the element was never
-     * appended.
+     * Returns the last append that a read saw, ignoring the appends of the read's own transaction. Returns -1 if there
+     * is no such append, or if the element was never appended.
      */
     int source(int read) {
         return places[read] == UNSEEN ? lastWriter(read) : writers[outer(read)];
     }
 
-    /** Returns the last step that read a version, plus 1, or 0. */
+    /** Returns 1 plus the last step that read a version, or 0 if no step read it. */
     int lastReader(int version) {
         return lastReaders[version];
     }
 
-    /** Returns the previous step that read the same version, plus 1, or 0. */
+    /** Returns 1 plus the previous step that read the same version, or 0 if there is no such step. */
     int readerBefore(int read) {
         return readersBefore[read];
     }

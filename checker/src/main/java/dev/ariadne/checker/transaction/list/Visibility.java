@@ -4,9 +4,9 @@ import dev.ariadne.checker.transaction.history.Ints;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 
 /**
- * Checks that a transaction that sees one write of another sees all of them. Read atomic requires this of the
- * transactions that it read from. Causal consistency requires it of its whole causal past, through reads and process
- * order.
+ * Checks atomic visibility: if a transaction sees one write of another transaction, it must see all of that
+ * transaction's writes. Read atomic requires this for the transactions from which the reader has read. Causal
+ * consistency requires it for the reader's whole causal past, which follows from reads and process order.
  */
 final class Visibility {
     private final TransactionHistory history;
@@ -15,7 +15,7 @@ final class Visibility {
     /** For each committed transaction, the previous committed one of its process, or -1. */
     private final int[] previous;
 
-    /** For each transaction, the number of the last transaction in whose causal past it was found, plus 1. */
+    /** For each transaction, 1 plus the number of the last transaction whose causal past was found to contain it. */
     private final int[] seen;
 
     private final Ints past = new Ints(0);
@@ -35,7 +35,7 @@ final class Visibility {
         }
     }
 
-    /** Returns whether none of the transactions sees only part of another one. */
+    /** Returns true if none of the given transactions sees only some of the writes of another transaction. */
     boolean atomic(Iterable<int[]> transactions) {
         for (int[] some : transactions) {
             for (int transaction : some) {
@@ -105,7 +105,7 @@ final class Visibility {
         }
     }
 
-    /** Returns whether {@code reader} read a version older than one that {@code writer} installed. */
+    /** Returns whether {@code reader} read a version that is older than a version installed by {@code writer}. */
     private boolean misses(int reader, int writer) {
         for (int step = history.firstStep(reader); step < history.stepsEnd(reader); step++) {
             if (!history.isRead(step) || versions.place(step) == Versions.UNSEEN) {

@@ -119,8 +119,8 @@ public enum ConsistencyModel {
     }
 
     /**
-     * Returns the given models and all that imply one of them. A history that violates all the given models also
-     * violates all the returned ones.
+     * Returns the given models and every model that implies one of them. A history that violates all the given models
+     * also violates all the returned models.
      */
     public static Set<ConsistencyModel> above(Collection<ConsistencyModel> broken) {
         Set<ConsistencyModel> above = EnumSet.noneOf(ConsistencyModel.class);
@@ -134,7 +134,7 @@ public enum ConsistencyModel {
         return above;
     }
 
-    /** Returns those of the given models that none of the others implies. */
+    /** Returns each of the given models that is not implied by another given model. */
     public static Set<ConsistencyModel> strongest(Collection<ConsistencyModel> models) {
         Set<ConsistencyModel> strongest = EnumSet.noneOf(ConsistencyModel.class);
         strongest.addAll(models);
@@ -148,7 +148,7 @@ public enum ConsistencyModel {
         return strongest;
     }
 
-    /** Returns those of the given models that imply none of the others. */
+    /** Returns each of the given models that does not imply another given model. */
     public static Set<ConsistencyModel> weakest(Collection<ConsistencyModel> models) {
         Set<ConsistencyModel> weakest = EnumSet.noneOf(ConsistencyModel.class);
         weakest.addAll(models);

@@ -20,8 +20,8 @@ public interface Inference {
     Reason reason(int first, int second, Dependency kind);
 
     /**
-     * Decides one of {@link ConsistencyModel#DECIDED}. It is called for the strongest models first, and not for a model
-     * that an anomaly excludes or that a stronger one implies.
+     * Decides one of {@link ConsistencyModel#DECIDED}. It is called for the strongest models first. It is not called
+     * for a model that an anomaly excludes or that a stronger model implies.
      */
     Decision holds(ConsistencyModel model);
 

@@ -4,8 +4,8 @@ import dev.ariadne.checker.transaction.history.Ints;
 import java.util.Arrays;
 
 /**
- * Maintains a topological order of points while edges are added one at a time and removed in reverse (Pearce and Kelly
- * 2006). If a new edge contradicts the order, only points between its ends move.
+ * Maintains a topological order of points while edges are added one at a time and removed in reverse order (Pearce and
+ * Kelly 2006). If a new edge contradicts the order, only points between its ends move.
  */
 final class DynamicOrder {
     private static final int NONE = -1;

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches for an order of all transactions in which each read returns the latest preceding write.
  *
- * <p>The search starts with the order of completion and repairs it. A write that lies between another write and its
- * reader must move before that write or after the reader. If the dependencies forbid one option, the other is forced.
- * Only if both are possible does the search choose. When a choice leads to a contradiction, the search undoes that
- * choice and all later ones (backjumping). A contradiction that depends on no choice proves that no order exists.
+ * <p>The search starts with the order of completion and repairs it. If a write lies between another write and its
+ * reader, the intervening write must move either before the other write or after the reader. If the dependencies forbid
+ * one option, the other is forced. The search makes a choice only if both options are possible. When a choice leads to
+ * a contradiction, the search undoes that choice and all later ones (backjumping). A contradiction that depends on no
+ * choice proves that no order exists.
  */
 public final class OrderSearch {
     /** A choice, with the number of edges before it and the alternative edge that was not taken. */
@@ -46,7 +47,7 @@ public final class OrderSearch {
     /** For each key, the commit points of its writers. */
     private final Row[] writes;
 
-    /** For each key, the points that read it, each with the point whose write it saw, or -1. */
+    /** For each key, the points that read it. Each is paired with the point whose write it saw, or with -1. */
     private final Row[] reads;
 
     /** For each key, the range of positions that changed since it was last checked. */
@@ -206,7 +207,7 @@ public final class OrderSearch {
         return true;
     }
 
-    /** Makes a choice for a conflict if it still needs one. */
+    /** Makes a choice that resolves a conflict, unless the conflict has already been resolved. */
     private boolean settle(Open wrong) {
         int changed = mend(wrong, true);
         if (changed == 0) {
@@ -239,8 +240,8 @@ public final class OrderSearch {
     }
 
     /**
-     * Returns 1 if the order changed, 0 if there is no conflict or a choice is needed but not allowed, and -1 if no
-     * order exists.
+     * Repairs the order for one read. Returns 1 if the order changed, and -1 if no valid order exists. Returns 0 if
+     * there is no conflict, or if a choice is needed but {@code choose} is false.
      */
     private int mendRead(Open place, boolean choose) {
         int key = place.key;
@@ -250,7 +251,7 @@ public final class OrderSearch {
         if (row.lastBefore(order.place(reader)) == source) {
             return 0;
         }
-        // The first intervening write must move after the reader or before its source.
+        // The first intervening write must move either after the reader or before the write that the reader saw.
         int between = row.point(source < 0 ? 0 : row.countBefore(order.place(source) + 1));
         int changed = source < 0
                 ? force(key, reader, between, new BitSet())
@@ -320,8 +321,8 @@ public final class OrderSearch {
     }
 
     /**
-     * Adds one of two edges. Returns 1 on success, 0 if both are possible and choosing is not allowed, and -1 if no
-     * order exists.
+     * Adds one of two edges. Returns 1 on success, and -1 if no valid order exists. Returns 0 if both edges are
+     * possible but choosing is not allowed.
      */
     private int decide(Open wrong, int from, int to, int otherFrom, int otherTo, boolean choose) {
         BitSet barred = cause(from, to);

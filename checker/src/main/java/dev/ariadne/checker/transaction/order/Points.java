@@ -83,7 +83,10 @@ final class Points {
         return order;
     }
 
-    /** Adds the edges within each transaction and those from time. They cannot form a cycle. */
+    /**
+     * Adds the edges within each transaction, and the process or real-time edges between transactions. These edges
+     * cannot form a cycle.
+     */
     void addEdges(DynamicOrder order) {
         for (int i = 0; i < reads.length; i++) {
             if (reads[i] != commits[i]) {

@@ -4,8 +4,8 @@ import dev.ariadne.checker.transaction.history.TransactionHistory;
 import java.util.Arrays;
 
 /**
- * Identifies the steps of a transaction that interact with others: its last write of each key, and its reads before its
- * first write of that key.
+ * Identifies the steps of a transaction that interact with other transactions. For each key, these are the
+ * transaction's last write and any reads before its first write.
  */
 final class ExternalSteps {
     /** Whether each step is its transaction's last write to the key. */

@@ -21,10 +21,10 @@ final class RegisterAnomalies {
     private final List<Occurrence> found = new ArrayList<>();
     private final Map<Phenomenon, Integer> count = new EnumMap<>(Phenomenon.class);
 
-    /** For each write, the first committed transaction that read it and then wrote the key, plus 1. */
+    /** For each write, 1 plus the first committed transaction that read that write and then wrote the key. */
     private final int[] updaters;
 
-    /** For each key, the first committed transaction that read the initial state and then wrote the key, plus 1. */
+    /** For each key, 1 plus the first committed transaction that read the initial state and then wrote the key. */
     private final int[] firstUpdaters;
 
     private RegisterAnomalies(TransactionHistory history, WriterIndex writers, ExternalSteps external) {

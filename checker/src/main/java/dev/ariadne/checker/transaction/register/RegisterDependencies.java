@@ -17,7 +17,10 @@ final class RegisterDependencies {
     private final ExternalSteps external;
     private final EdgeList edges;
 
-    /** The heads of linked lists of the reads of each write that were followed by a write to the key. 0 ends a list. */
+    /**
+     * For each write, the head of a linked list of the reads that returned it and were followed by a write to the same
+     * key. The value 0 ends a list.
+     */
     private final int[] replacers;
 
     private final int[] nextReplacer;

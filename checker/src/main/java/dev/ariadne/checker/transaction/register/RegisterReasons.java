@@ -36,7 +36,8 @@ final class RegisterReasons {
     }
 
     /**
-     * Converts a contradiction into a cycle: the reader precedes the write that it missed, which precedes the reader.
+     * Converts a contradiction into a cycle. The reader precedes the write that it missed, and that write also precedes
+     * the reader.
      */
     Occurrence occurrence(Contradiction found) {
         List<Integer> transactions = new ArrayList<>(found.way());
@@ -59,7 +60,10 @@ final class RegisterReasons {
         return new Occurrence(Phenomenon.of(new Cycle(transactions, kinds)), transactions, reasons, null, "");
     }
 
-    /** Explains an order of two transactions on a key that the reads of other transactions force. */
+    /**
+     * Explains why two transactions are ordered on a key, in the case where the reads of other transactions force that
+     * order.
+     */
     private Reason deduced(int first, int second, Dependency kind) {
         for (int step = history.firstStep(first); step < history.stepsEnd(first); step++) {
             int write = step(second, history.key(step), false);

@@ -30,7 +30,7 @@ final class RegisterVisibility {
         this.effective = effective;
     }
 
-    /** Checks that a transaction that sees one write of another sees all of them. */
+    /** Checks that if a transaction sees one write of another transaction, it sees all of that transaction's writes. */
     Decision atomic() {
         EdgeList edges = new EdgeList(Scope.all(history), history.steps());
         for (int reader = 0; reader < history.size(); reader++) {
@@ -55,8 +55,8 @@ final class RegisterVisibility {
     }
 
     /**
-     * Orders a visible transaction's writes before the ones that the reader saw instead. Returns false if it read the
-     * initial state.
+     * Orders the writes of a visible transaction before the writes that the reader saw instead. Returns false if the
+     * reader saw the initial state instead.
      */
     private boolean order(int reader, int seen, EdgeList edges) {
         for (int write = history.firstStep(seen); write < history.stepsEnd(seen); write++) {

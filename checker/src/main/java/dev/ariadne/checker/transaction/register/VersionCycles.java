@@ -14,7 +14,10 @@ final class VersionCycles {
     private final WriterIndex writers;
     private final ExternalSteps external;
 
-    /** For each committed write, the other transaction's write that it had read before, plus 1, or 0. */
+    /**
+     * For each committed write, 1 plus the write of another transaction that its own transaction had read earlier, or 0
+     * if there is none.
+     */
     private final int[] before;
 
     private VersionCycles(TransactionHistory history, WriterIndex writers, ExternalSteps external) {

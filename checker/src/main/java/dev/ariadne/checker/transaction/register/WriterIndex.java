@@ -23,7 +23,9 @@ final class WriterIndex {
     /** Each slot holds a write plus 1, or 0 if it is free. */
     private final int[] slots;
 
-    /** For each slot, a second write of the same value, plus 1. It is an error only if the value is read. */
+    /**
+     * For each slot, 1 plus a second write of the same value. Such a duplicate is an error only if the value is read.
+     */
     private final int[] again;
 
     /** The write that each read returned. */

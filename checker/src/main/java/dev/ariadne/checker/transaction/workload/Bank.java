@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks transfers between accounts. Every read of all accounts must have the same total, and no negative balance
- * unless those are allowed.
+ * Checks transfers between accounts. Every read of all accounts must have the same total. No balance may be negative,
+ * unless the options allow it.
  */
 final class Bank {
     private final WorkloadOptions options;

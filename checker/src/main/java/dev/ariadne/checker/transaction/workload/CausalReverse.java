@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a read that sees a write also sees every write that completed before that write was invoked. */
+/** Checks that if a read sees a write, it also sees every write that completed before that write was invoked. */
 final class CausalReverse {
     private CausalReverse() {}
 
@@ -57,7 +57,7 @@ final class CausalReverse {
                     Findings.place(read) + ": a read must return all values, not " + Findings.name(read.output()));
         }
         Set<@Nullable Object> seen = new LinkedHashSet<>(all);
-        Operation latest = null; // of the writes that the read saw, the one that was invoked last
+        Operation latest = null; // the most recently invoked write among those that the read saw
         for (Object value : seen) {
             Operation write = writes.get(value);
             if (write != null

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a grow-only set that is read as a whole: an element that is known to be present must stay. An element is known
- * once its addition completes, or once the first read that shows it completes.
+ * Checks a grow-only set that is read as a whole: an element that is known to be present must stay in the set. An
+ * element is known once its addition completes, or once the first read that shows it completes.
  */
 final class SetFull {
     /** The observations of one element. */
@@ -118,7 +118,7 @@ final class SetFull {
         }
     }
 
-    /** Reports a surviving element that some read missed after it was known. */
+    /** Reports an element that survived, but that some read missed after the element was known to be present. */
     private void stale(@Nullable Object name, Element element, int after) {
         int expected = reads.size() - 1;
         for (int i = element.reads.size() - 1; i >= 0 && element.reads.get(i) == expected; i--) {

@@ -10,8 +10,9 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that another process can distort, for fault tests of real nodes. A shared file holds its drift and the total of its forward jumps.
- * The clock never goes backwards, and restarts from zero in each process. Thread-safe.
+ * A monotonic clock that another process can distort, for fault tests of real nodes. A shared file holds the clock's
+ * drift and the sum of its forward jumps. The clock never goes backwards, and restarts from zero in each process.
+ * Thread-safe.
  */
 public final class AdjustableClock implements LongSupplier {
     private static final int PPM_AT = 0;

@@ -244,7 +244,10 @@ public class NodeCommand implements Callable<Integer> {
         out.flush();
     }
 
-    /** SIGTERM and SIGINT run the hook, after which the JVM would not exit with 0 by itself. */
+    /**
+     * Installs a shutdown hook that stops the node. SIGTERM and SIGINT run the hook. Unless the hook sets the exit
+     * code, the JVM would not exit with 0 after these signals.
+     */
     private void stopOnRequest(KvNode node) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             boolean isSignalled = !end.isDone();

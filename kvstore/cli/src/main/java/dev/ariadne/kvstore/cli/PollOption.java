@@ -29,8 +29,8 @@ final class PollOption {
     }
 
     /**
-     * Returns the default. Polling would exhaust a CPU quota, which would suspend all threads for the rest of the
-     * quota's period.
+     * Returns the default polling time. Under a CPU quota, polling would use up the quota, and all threads would then
+     * be suspended for the rest of the quota's period.
      *
      * @param statistics Linux's statistics, with a line for each processor of the computer
      */

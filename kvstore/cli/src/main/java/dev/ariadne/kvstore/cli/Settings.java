@@ -64,8 +64,8 @@ final class Settings {
     }
 
     /**
-     * Whether a variable was set by Kubernetes or a container link for a service that is named ariadne, such as
-     * {@code ARIADNE_PORT=tcp://10.0.0.1:9121}: no setting has such a value.
+     * Returns whether Kubernetes or a container link set this variable for a service named ariadne. An example is
+     * {@code ARIADNE_PORT=tcp://10.0.0.1:9121}. No setting has a value of that form.
      */
     private boolean ofService(String variable) {
         return environment.getOrDefault(variable, "").matches("(tcp|udp|sctp)://.*");
