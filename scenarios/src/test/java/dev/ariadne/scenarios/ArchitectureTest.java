@@ -354,7 +354,10 @@ class ArchitectureTest {
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));
     }
 
-    /** These classes implement the JDK's interruptible and asynchronous file APIs. On a machine, their threads and clock are simulated. */
+    /**
+     * Starts a rule for all simulated code except the classes that implement the JDK's interruptible and asynchronous
+     * file APIs. Those classes are exempt because their threads and their clock are simulated on a machine.
+     */
     private static ClassesShould noSimulatedExceptBlockingFiles() {
         return noClasses()
                 .that(simulated())

@@ -3,7 +3,10 @@ package dev.ariadne.scenarios;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
-/** Skips jars of tests and the relocated copies of ASM and Guava, which tests see only in a build that packages the modules. */
+/**
+ * Skips test jars and the relocated copies of ASM and Guava. They are on the class path only if the build packages the
+ * modules.
+ */
 public final class OwnMainClasses implements ImportOption {
     @Override
     public boolean includes(Location location) {

@@ -13,12 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the calling thread's processor time for checking an in-memory history, without producing a linearization.
+ * Measures how much processor time the calling thread needs to check an in-memory history. The check does not produce a
+ * linearization.
  */
 final class CheckerBench {
     /**
-     * The duration of one sample. It is long enough for the clock's resolution, and short enough to print a whole
-     * table.
+     * The duration of one sample. A sample is long enough for the clock to measure it, and short enough that a whole
+     * table finishes quickly.
      */
     private static final long SAMPLE_NANOS = 2_000_000;
 
@@ -60,7 +61,7 @@ final class CheckerBench {
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** Lets the JVM compile the code that {@code contender} runs for such subjects. */
+    /** Warms up the JVM, so that it compiles the code that {@code contender} runs on these subjects. */
     void warmUp(Contender contender, List<Subject> subjects, long nanos) {
         long begin = threads.getCurrentThreadCpuTime();
         while (threads.getCurrentThreadCpuTime() - begin < nanos) {

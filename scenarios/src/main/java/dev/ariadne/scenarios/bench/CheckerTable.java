@@ -75,7 +75,10 @@ final class CheckerTable {
         out.println();
     }
 
-    /** Prints a row for each synthetic history, with the growth in time relative to the previous one. */
+    /**
+     * Prints a row for each synthetic history. The row also shows how much the checking time has grown since the
+     * previous history.
+     */
     void printSynthetic(int longest) {
         List<Subject> shortest = families().stream()
                 .map(family -> family.subject(family.lengths().get(0)))

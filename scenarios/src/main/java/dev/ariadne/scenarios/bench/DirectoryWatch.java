@@ -28,7 +28,8 @@ final class DirectoryWatch implements Closeable {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * The intervals in which each node had an unfinished snapshot. Each is extended to the polls before and after it.
+     * The intervals in which each node had an unfinished snapshot. Each interval is widened to include the poll before
+     * it and the poll after it.
      */
     private final Map<Integer, List<TimeInterval>> snapshots = new TreeMap<>();
 

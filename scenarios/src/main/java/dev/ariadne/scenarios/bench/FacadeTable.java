@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
- * Measures the cost of calling the Clojure port from Java: for the first call, which starts Clojure, and for later
- * calls.
+ * Measures how long it takes to call the Clojure port from Java. The first call, which starts Clojure, is measured
+ * separately from later calls.
  */
 final class FacadeTable {
     private static final int OPERATIONS = 100;

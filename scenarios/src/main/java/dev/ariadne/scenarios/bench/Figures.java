@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Named benchmark results, for comparison with earlier results in a file. Each line has a name, a tab and a value. */
+/**
+ * Named benchmark results, which can be compared with earlier results that were saved in a file. Each line of the file
+ * has a name, a tab and a value.
+ */
 final class Figures {
-    /** The current names of results that earlier versions saved under other names. */
+    /** Maps the names under which earlier versions saved results to the current names. */
     private static final Map<String, String> RENAMED = Map.of(
             "switches of threads a CPU-second", "thread switches/CPU-s",
             "seeds/CPU-h, a minute of these from the start", "seeds/CPU-h, start-up and one busy minute");
@@ -23,7 +26,7 @@ final class Figures {
         all.put(name, figure);
     }
 
-    /** Writes the file if it does not exist, and otherwise prints the changes relative to it. */
+    /** Saves the results if the file does not exist. Otherwise, prints how they differ from the results in the file. */
     void compare(Path file, PrintWriter out) throws IOException {
         if (Files.exists(file)) {
             print(read(file), file, out);

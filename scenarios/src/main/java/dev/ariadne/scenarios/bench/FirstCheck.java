@@ -6,7 +6,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Measures the check of a history in a fresh JVM, which is how most histories are checked. */
+/** Measures how long it takes to check a history in a newly started JVM. Most histories are checked that way. */
 final class FirstCheck {
     private FirstCheck() {}
 

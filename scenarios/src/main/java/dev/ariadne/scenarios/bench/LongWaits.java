@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Collects slow responses. Overlapping waits of several clients count as one, represented by the longest. */
+/** Collects slow responses. If the waits of several clients overlap, only the longest wait is kept. */
 final class LongWaits implements LoadGenerator.Listener {
     static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
 

@@ -17,7 +17,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Measures how fast unmodified programs run on machines, with alternating threads and with a ZooKeeper ensemble. */
+/**
+ * Measures how fast unmodified programs run on simulated machines. It uses two workloads: two threads that take turns,
+ * and a ZooKeeper ensemble.
+ */
 final class MachineBench {
     private static final int TURNS = 50_000;
     private static final int CLIENTS = 3;
@@ -27,7 +30,11 @@ final class MachineBench {
     private static final OperatingSystemMXBean SYSTEM =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-    /** Medians, each per second or per hour of processor time. */
+    /**
+     * The median results. {@code switches} counts thread switches, and {@code idleSeconds} and {@code busySeconds}
+     * count simulated seconds, all per second of processor time. {@code seedsPerHour} counts runs of the busy ensemble
+     * per hour of processor time.
+     */
     record Measured(double switches, double idleSeconds, double busySeconds, double seedsPerHour) {}
 
     private final SteadyEnsemble ensemble = new SteadyEnsemble();

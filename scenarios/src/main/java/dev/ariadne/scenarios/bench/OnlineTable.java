@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the cost of checking a store while its clients use it, as the calling thread's median processor time per
- * event.
+ * Measures the cost of checking a store's history while clients are still adding to it. The cost is the median
+ * processor time that the calling thread needs per event.
  */
 final class OnlineTable {
     private static final long SEED = 7193;
@@ -30,8 +30,8 @@ final class OnlineTable {
     private static final long STEP_BUDGET_TO_REMEMBER = 1_000_000_000;
 
     /**
-     * The number of operations per history. It is enough for a stable measurement, and small enough to print a whole
-     * table.
+     * The number of operations per history. It is large enough for a stable measurement, and small enough that a whole
+     * table finishes quickly.
      */
     private static final int OPERATIONS = 20_000;
 
@@ -47,7 +47,7 @@ final class OnlineTable {
 
     /**
      * Prints a row for each combination of clients, keys and values, with and without indeterminate operations. Then
-     * prints the memory that a long history retains.
+     * prints how much memory remains in use after a long history has been checked.
      */
     void print(boolean quick) {
         out.printf(Locale.ROOT, "%n%-58s %10s %16s%n", "online checker", "events", "per event");

@@ -124,7 +124,10 @@ final class RaceProgram {
         concurrently(List.of(waiter, notifier));
     }
 
-    /** The user checks the flag before it announces itself, so the closer can miss it. The bug needs two thread switches. */
+    /**
+     * The using thread checks the flag before it registers itself as a user, so the closing thread can overlook that
+     * user. The bug needs two thread switches.
+     */
     private void useAfterClose() throws Exception {
         AtomicBoolean isClosing = new AtomicBoolean();
         AtomicBoolean isFreed = new AtomicBoolean();
@@ -145,7 +148,10 @@ final class RaceProgram {
         concurrently(List.of(user, closer));
     }
 
-    /** The reader sees the second value missing only while every writer that has begun is between its two writes. */
+    /**
+     * The reader finds the second value missing only if every writer that has started is between its first and its
+     * second write.
+     */
     private void tornPair() throws Exception {
         List<Step> steps = new ArrayList<>(Collections.nCopies(50, () -> {
             first = 1;

@@ -22,7 +22,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.HdrHistogram.Histogram;
 
-/** Measures the limits of the computer itself, in nanoseconds: syncing a small append, and a loopback round trip. */
+/**
+ * Measures the time that the computer itself needs to sync a small append and to make a loopback round trip, in
+ * nanoseconds. These times limit the speed of any store.
+ */
 final class RawBench {
     private static final int APPEND_BYTES = 4 << 10;
     private static final int FILE_BYTES = 32 << 20;

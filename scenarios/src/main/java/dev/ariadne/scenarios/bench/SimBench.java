@@ -24,8 +24,8 @@ import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Runs the {@link StandardSwarm} on the calling thread and measures its cost, including the plan, the run, all oracles
- * and the history check.
+ * Runs the {@link StandardSwarm} on the calling thread and measures its cost. The cost includes generating the plan,
+ * running it with all oracles, and checking the history.
  */
 final class SimBench {
     /** The size of a cluster and the duration of its run. */

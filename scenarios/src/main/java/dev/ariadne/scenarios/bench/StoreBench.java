@@ -50,8 +50,8 @@ public final class StoreBench {
     private static final int RAW_CLIENTS = 64;
 
     /**
-     * The duration of the puts before any measurement, for every store. Three new JVMs on two processors need this long
-     * for JIT compilation, which would otherwise distort the results.
+     * How long each store is warmed up with puts before any measurement. Three new JVMs on two processors need this
+     * long for JIT compilation, which would otherwise distort the results.
      */
     private static final long WARM_UP_NANOS = 40_000_000_000L;
 
@@ -62,7 +62,7 @@ public final class StoreBench {
     private static final long MORE_WARM_UP_NANOS = 4_000_000_000L;
 
     /**
-     * The unmeasured time before each store's turn, in which the previously measured store finishes its background
+     * The unmeasured period before each store's turn. It lets the store that was measured before finish its background
      * work.
      */
     private static final long LEAD_IN_NANOS = 150_000_000;

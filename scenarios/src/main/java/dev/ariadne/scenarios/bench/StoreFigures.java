@@ -55,7 +55,10 @@ final class StoreFigures {
         });
     }
 
-    /** Prints the throughput and p99 ratios of two stores, round by round, for the operations that both support. */
+    /**
+     * Prints, for each round, the ratios between the throughputs of two stores and between their p99 latencies. Covers
+     * only the operations that both stores support.
+     */
     void printRatios(String store, String peer, PrintWriter out) {
         out.printf("%n%-20s %7s   %-24s %s%n", store + " / " + peer, "clients", "per s: median (rounds)", "p99");
         rounds.forEach((what, ours) -> {

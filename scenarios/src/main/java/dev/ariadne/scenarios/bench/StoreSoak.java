@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
- * A soak test that sends a large number of puts on a limited key set to three processes with bounded heaps. Reports
- * memory, disk usage and latency while snapshots are taken, and the restart time after all three are killed.
+ * A soak test that sends a large number of puts on a limited key set to three processes with bounded heaps. Reports the
+ * memory usage, the disk usage, and the latency during snapshots. It then kills all three processes and reports how
+ * long they take to restart.
  */
 public final class StoreSoak {
     /**
@@ -45,7 +46,10 @@ public final class StoreSoak {
     private static final int WAITS_MAX = 5;
     private static final Duration START_MAX = Duration.ofSeconds(60);
 
-    /** The time after a snapshot ends in which it may still have delayed a response. */
+    /**
+     * A response that arrives within this time after the end of a snapshot may still have been delayed by that
+     * snapshot.
+     */
     private static final long NEAR_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Options options;

@@ -9,8 +9,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a history of atomic registers. Half of the operations are reads, and each operation takes effect at an
- * event of its own between its invocation and its completion. For a store, the history also has deletes and
+ * Generates a history of atomic registers. Half of the operations are reads, and each operation takes effect at a
+ * separate instant between its invocation and its completion. For a store, the history also has deletes and
  * compare-and-sets. The same arguments give the same history.
  *
  * @param operations the number of operations
@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param keys the number of registers; 1 for a single unnamed register
  * @param values the number of distinct written values; 0 if each value is written once
  * @param crashedWrites the number of evenly spread writes that never complete; half of them take effect
- * @param staleAfter the number of operations after which one read returns a value that was overwritten before the read
- *     began, which is not linearizable if each value is written once; {@code NEVER} for no stale read
+ * @param staleAfter the number of operations after which one read is stale, or {@code NEVER} for no stale read. The
+ *     stale read returns a value that was overwritten before the read began. If each value is written once, that makes
+ *     the history non-linearizable.
  * @param store whether the clients use the operation mix of the simulator's clients and report indeterminate
  *     operations; such a history has no stale read
  */
@@ -130,7 +131,7 @@ record SyntheticHistory(
             return new Call(id, function, client, key, expected, fresh, reads ? replaced[key] : written[key], crashes);
         }
 
-        /** Chooses a function in the proportions of the simulator's workload. */
+        /** Chooses the type of an operation, with the same probabilities as the simulator's workload. */
         private static String function(int percent) {
             return percent < 40 ? "put" : percent < 75 ? "get" : percent < 95 ? "cas" : "delete";
         }

@@ -10,9 +10,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a strictly serializable history of twenty clients on lists. Each transaction has one to four steps, and
- * takes effect at one instant between its invocation and its completion. Eight keys are active at a time, each for 32
- * appends. 1 % of the transactions are indeterminate and 3 % abort. The same arguments give the same history.
+ * Generates a strictly serializable history in which twenty clients read lists and append to them. Each transaction has
+ * one to four steps, and takes effect at one instant between its invocation and its completion. Eight keys are active
+ * at a time, and a key is replaced after 32 appends. 1 % of the transactions are indeterminate and 3 % abort. The same
+ * arguments give the same history.
  *
  * @param size the number of transactions
  * @param skew whether to add write skew in the middle: two transactions read each other's key before either appends to

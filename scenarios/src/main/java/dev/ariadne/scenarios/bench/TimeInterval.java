@@ -23,7 +23,7 @@ record TimeInterval(long from, long to) {
         return new TimeInterval(from - other.from < 0 ? from : other.from, to - other.to > 0 ? to : other.to);
     }
 
-    /** Returns how much of this interval the others cover. They must not overlap each other. */
+    /** Returns how much of this interval is covered by the given intervals, which must not overlap each other. */
     long covered(List<TimeInterval> others) {
         long sum = 0;
         for (TimeInterval other : others) {

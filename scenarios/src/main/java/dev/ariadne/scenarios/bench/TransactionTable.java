@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the cost of checking the isolation of an in-memory list-append history, and compares it with Elle. Our
- * figure is the calling thread's processor time, and Elle's is that of its whole process.
+ * Measures the cost of checking the isolation of an in-memory list-append history, and compares it with Elle. For our
+ * checker, the cost is the processor time of the calling thread. For Elle, it is the processor time of the whole
+ * process.
  */
 final class TransactionTable {
     private static final long SEED = 7193;
@@ -24,8 +25,8 @@ final class TransactionTable {
     private static final double WARM_UP_NANOS = 2e9;
 
     /**
-     * A history size, with Elle's CPU time for the first check in a JVM if that was measured. Elle was built from its
-     * commit ccdee6f and ran on JDK 17.
+     * A history size, and the CPU time that Elle needed for its first check in a new JVM, if that time was measured.
+     * Elle was built from its commit ccdee6f and ran on JDK 17.
      */
     private record Size(int transactions, String elleValid, String elleSkew) {}
 

@@ -16,7 +16,7 @@ final class Catastrophe {
 
     private Catastrophe() {}
 
-    /** @param mild the limits that supply the fault kinds and the end time; their intervals are ignored */
+    /** @param mild supplies the fault kinds and the end time; its fault intervals are ignored */
     static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits mild) {
         Draws draws = Draws.of(seed, "catastrophe");
         long begin = mild.untilNanos() / 2 + draws.nextLong(mild.untilNanos() / 4);

@@ -4,7 +4,10 @@ import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.sim.world.Draws;
 
-/** Generates settings from a seed. Limits are small, so segments roll, snapshots occur and windows fill in seconds. */
+/**
+ * Generates settings from a seed. The limits are small, so that within seconds the nodes start new log segments, take
+ * snapshots and fill their flow control windows.
+ */
 final class DrawnKnobs {
     private DrawnKnobs() {}
 
@@ -50,15 +53,15 @@ final class DrawnKnobs {
     }
 
     /**
-     * Chooses how much the nodes' snapshot intervals differ. They are usually equal. If not, some nodes compact entries
-     * that others are still sending.
+     * Chooses how much the nodes' snapshot intervals differ. The intervals are usually equal. If they differ, some
+     * nodes compact entries that other nodes are still sending.
      */
     private static long spread(long seed) {
         Draws draws = Draws.of(seed, "knobs.spread");
         return draws.nextInt(4) == 0 ? 1 + draws.nextInt(3) : 0;
     }
 
-    /** Usually all reads use the lease. Otherwise, only the reads that request it do. */
+    /** Chooses which reads use the lease: usually all reads, and otherwise only the reads that request it. */
     private static long leases(long seed) {
         return Draws.of(seed, "knobs.leases").nextInt(4) == 0 ? 2 : 1;
     }

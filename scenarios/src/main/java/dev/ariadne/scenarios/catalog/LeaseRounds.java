@@ -25,8 +25,8 @@ import java.util.List;
  *   <li>The leader is partitioned.
  *   <li>The leader is partitioned and paused, and finds old responses waiting when it resumes.
  *   <li>The leader transfers leadership, and is partitioned before it hears from its successor.
- *   <li>One follower loses contact with the leader but cannot win votes. It can win an election once the other
- *       followers have restarted.
+ *   <li>One follower loses contact with the leader and campaigns. The other followers deny it their votes until they
+ *       restart, after which it can win the election.
  * </ul>
  */
 final class LeaseRounds {
@@ -81,7 +81,10 @@ final class LeaseRounds {
         return transfers;
     }
 
-    /** Returns whether writes are suspended at this time, so that the disconnected follower's log stays up to date. */
+    /**
+     * Returns whether writes are suspended at the given time. Suspending them keeps the disconnected follower's log up
+     * to date.
+     */
     boolean isQuiet(long at) {
         return quiet.contains(at);
     }

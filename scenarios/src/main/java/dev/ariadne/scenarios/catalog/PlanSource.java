@@ -17,7 +17,10 @@ public interface PlanSource {
     /** Returns the plan for a seed. */
     Plan plan(long seed);
 
-    /** Returns the plan for a run of a guided search, with all its faults. By default, a continuation keeps only the earlier faults. */
+    /**
+     * Returns the plan, including all faults, for a run of a guided search. By default, a run that continues an earlier
+     * run keeps that run's faults and gets no new ones.
+     */
     default Plan plan(Branch branch) {
         return branch.isFresh() ? plan(branch.given().seed()) : branch.given();
     }

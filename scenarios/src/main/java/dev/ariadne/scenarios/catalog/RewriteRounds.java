@@ -65,8 +65,8 @@ final class RewriteRounds {
     }
 
     /**
-     * Makes the leader resend entries that the follower already has. The follower receives the entries but not their
-     * commit index, and the leader resends from the last acknowledged entry.
+     * Makes the leader resend entries that the follower already has. The follower receives the entries but does not
+     * learn that they are committed. The leader then resends everything after the last acknowledged entry.
      */
     private void repeat(long at, Roles roles) {
         long uncommitted = election / 4 + draws.nextLong(election);
@@ -78,8 +78,8 @@ final class RewriteRounds {
     }
 
     /**
-     * Makes two leaders overwrite the follower's log in turn. Only the follower receives the first leader's entries and
-     * then the rival's. The first leader is then elected again.
+     * Makes two leaders overwrite the follower's log in turn. The follower receives the first leader's entries and then
+     * the rival's entries, and no other node receives either. The first leader is then elected again.
      */
     private void overwrite(long at, Roles roles) {
         long asking = 2 * election + draws.nextLong(election);

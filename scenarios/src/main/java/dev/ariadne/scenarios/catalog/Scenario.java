@@ -232,7 +232,8 @@ public enum Scenario implements PlanSource {
             case CALM, LOSSY, PARTITIONS, CRASHES -> Knobs.USUAL;
             case MEMBERS -> Knobs.USUAL.with(Knob.SPARES, 3).with(Knob.READ_ANYWHERE, 1);
             case OPERATORS -> DrawnKnobs.ofOperators(seed);
-            // The lease tolerates one clock 20% fast and one 20% slow, because (19 - 7) / 0.8 <= 19 / 1.2 ticks.
+            // The lease stays safe if one clock is 20% fast and another is 20% slow, because (19 - 7) / 0.8 <= 19 / 1.2
+            // (in ticks).
             case LEASES ->
                 Knobs.USUAL
                         .with(Knob.LEASE, 1)

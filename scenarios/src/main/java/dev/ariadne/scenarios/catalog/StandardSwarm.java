@@ -65,7 +65,7 @@ public final class StandardSwarm {
         return new Plan("standard", seed, knobs.toText(), faults, operations(seed, seconds, duration));
     }
 
-    /** Generates surplus operations, and samples the exact number from them at even intervals. */
+    /** Generates more operations than needed, and then picks the required number from them at even intervals. */
     private static List<TimedOperation> operations(long seed, int seconds, long duration) {
         int count = OPERATIONS_PER_MINUTE * seconds / 60;
         List<TimedOperation> drawn = OperationMix.draw(seed, CLIENTS, duration, MEAN_PAUSE_NANOS);

@@ -84,7 +84,10 @@ public class Main implements Runnable {
         CommandLines.runAndExit(() -> commandLine(known).execute(args));
     }
 
-    /** Builds the parser with only the requested command where possible, which halves the start-up time. */
+    /**
+     * Builds the command-line parser. Where possible, it loads only the requested command, which halves the start-up
+     * time.
+     */
     public static CommandLine commandLine(String... args) {
         CommandLine commandLine = new CommandLine(new Main());
         String first = args.length == 0 ? "" : args[0];
@@ -108,8 +111,8 @@ public class Main implements Runnable {
     }
 
     /**
-     * Runs the command. In commands where {@code --version} selects a ZooKeeper version, that option without a value
-     * prints Ariadne's version.
+     * Runs the command. Some commands use {@code --version} to select a ZooKeeper version. If that option has no value,
+     * they print Ariadne's version instead.
      */
     private static int execute(ParseResult parsed) {
         ParseResult command = parsed;

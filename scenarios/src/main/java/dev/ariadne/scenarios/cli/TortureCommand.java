@@ -152,13 +152,13 @@ final class TortureCommand implements Callable<Integer> {
         };
     }
 
-    /** Prints a permanent line. */
+    /** Prints a line that later output does not overwrite. */
     private synchronized void print(String line, PrintWriter to) {
         to.println(TERMINAL ? "\r\u001b[K" + line : line);
         to.flush();
     }
 
-    /** Prints a line that the next line overwrites. Prints nothing without a terminal. */
+    /** Prints a line that the next line overwrites. Prints nothing if the output is not a terminal. */
     private synchronized void progress(String line, PrintWriter to) {
         long now = System.nanoTime();
         if (TERMINAL && now - shown > PROGRESS_NANOS) {

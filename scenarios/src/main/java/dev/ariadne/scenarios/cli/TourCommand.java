@@ -103,7 +103,7 @@ final class TourCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the shell command that runs the tour on the same copy. */
+    /** Returns the shell command that runs the tour again on the same copy of the template. */
     private String command() {
         String quoted = "'" + directory.toString().replace("'", "'\\''") + "'";
         return Launcher.command() + " tour" + (directory.equals(DEFAULT_DIRECTORY) ? "" : " --dir " + quoted);

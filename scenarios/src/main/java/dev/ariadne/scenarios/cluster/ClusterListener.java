@@ -36,7 +36,10 @@ public interface ClusterListener {
     /** Called before the disk of a stopped node is replaced by an older copy. */
     void puttingBack(int node);
 
-    /** Called when a node has started on an older disk copy, and may send messages based on its contents. */
+    /**
+     * Called when a node has started on an older disk copy, and may from now on send messages that are based on that
+     * copy.
+     */
     void takesPart(int node);
 
     /** Called when a node has detected that its disk is an older copy, and has stopped with that error. */

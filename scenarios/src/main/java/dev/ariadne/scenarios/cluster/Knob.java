@@ -46,13 +46,13 @@ public enum Knob {
     /** The time that a client waits for a single reply. */
     ATTEMPT_MILLIS(400, 1, 3_600_000),
     /**
-     * When a storage job's code executes, as a percentage of the job's hand-off delay. This setting must not change the
-     * hash.
+     * The point during a storage job's hand-off delay at which the job's code runs, from 0 (the start) to 100 (the
+     * end). Changing this setting must not change the trace hash.
      */
     JOB_LAG_PERCENT(0, 0, 100),
     /** Whether buggify points in the code under test may trigger rare behaviour. */
     BUGGIFY(0, 0, 1),
-    /** Whether disk corruption is unlimited. If so, only safety is checked, not liveness. */
+    /** Whether any number of disks may be corrupted. If so, only safety is checked, not liveness. */
     SAFETY_ONLY(0, 0, 1),
     /** Whether the Raft core learns that entries are durable only at its next tick, instead of immediately. */
     LATE_TICKETS(0, 0, 1);

@@ -70,13 +70,13 @@ public final class KvCluster {
     /** The ID of the first cluster. Each replacement cluster increments it. */
     private static final long CLUSTER_ID = 0xA71AD7EL;
 
-    /** The operator's endpoint. The next endpoint sends operator requests whose responses are ignored. */
+    /** The operator's endpoint. The operator uses the next higher endpoint for requests whose responses it ignores. */
     public static final int OPERATOR = 60_000;
 
     /** The size of the header on messages between nodes: both incarnations and their checksum. */
     private static final int HEADER_BYTES = 3 * Long.BYTES;
 
-    /** Part of the error that a node reports when its disk lacks a vote or an entry that it acknowledged. */
+    /** A substring of the error that a node reports if its disk has lost a vote or an acknowledged entry. */
     private static final String WENT_BACK = " went back in time";
 
     private final World world;
@@ -102,8 +102,8 @@ public final class KvCluster {
     private final Map<Integer, Runnable> onCopies = new TreeMap<>();
 
     /**
-     * The requests that have arrived, used to drop duplicates. The client protocol relies on connections, which never
-     * deliver a request twice, but the simulated datagram network may do so.
+     * The requests that have arrived so far. They are recorded so that duplicates can be dropped. The client protocol
+     * relies on connections, which never deliver a request twice, but the simulated datagram network may do so.
      */
     private final Set<RequestId> requestsSeen = new LinkedHashSet<>();
 
@@ -189,7 +189,10 @@ public final class KvCluster {
         supervisor.start(node);
     }
 
-    /** Permanently loses an existing or planned member. Its replacement is an incarnation that the cluster rejects. */
+    /**
+     * Simulates the permanent loss of a node that is a member or is about to become one. A new incarnation, which the
+     * cluster rejects, takes the node's place.
+     */
     public void lose(int node) {
         replace(node);
         lost.add(node);
@@ -207,7 +210,8 @@ public final class KvCluster {
     }
 
     /**
-     * Restarts the node on the saved copy of its disk, which loses all later votes and acknowledged entries.
+     * Restarts the node on the saved copy of its disk. The node loses all votes that it cast and all entries that it
+     * acknowledged after the copy was made.
      *
      * @param refused runs shortly afterwards if the node detects the rollback and stops
      */
@@ -413,8 +417,9 @@ public final class KvCluster {
         }
 
         /**
-         * Decides whether a buggify point fires. Notifications that entries are durable are delayed either always or
-         * never in a run, because one prompt notification would also release all delayed ones.
+         * Decides whether a buggify point fires. The point that delays notifications about durable entries fires either
+         * always or never in a run. Otherwise, one prompt notification would also release all the delayed
+         * notifications.
          */
         private boolean buggify(String point) {
             return point.equals("raft.hold-ticket") ? knobs.get(Knob.LATE_TICKETS) == 1 : host.buggify(point);

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs seeds in a separate JVM. That JVM stays alive until it is closed, so behaviour that is specific to it can be
- * examined again.
+ * Runs seeds in a separate JVM. That JVM stays alive until it is closed, so that a difference that occurs only in that
+ * JVM can be reproduced.
  */
 final class ChildJvm implements RunEnvironment {
     private final Process process;

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Runs seeds in this JVM. */
 final class CurrentJvm implements RunEnvironment {
-    /** Runs one seed into a trace, and returns the verdict on it. */
+    /** Runs one seed, records its events in the trace, and returns the run's verdict. */
     @FunctionalInterface
     interface Runner {
         String run(long seed, Trace trace);

@@ -51,7 +51,10 @@ public final class TwinCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Exits when the parent does. A killed parent cannot end this JVM, which would otherwise continue its work. */
+    /**
+     * Makes this JVM exit when its parent process exits. A parent that is killed cannot stop this JVM, which would
+     * otherwise keep working.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // no caller needs the result
     private static void endWith(ProcessHandle parent) {
         parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));

@@ -114,7 +114,7 @@ public enum EmbeddedStore {
         return promise;
     }
 
-    /** Returns the maximum age of the commits that the store's documentation permits a power loss to discard. */
+    /** Returns how old a commit can be and still be lost in a power loss, according to the store's documentation. */
     Duration mayLose() {
         return switch (this) {
             case H2 -> Duration.ofSeconds(2);

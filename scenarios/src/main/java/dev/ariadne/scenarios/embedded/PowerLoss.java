@@ -25,16 +25,16 @@ public final class PowerLoss {
     public static final int FAILURES = 10;
 
     /**
-     * The shortest time for which a store runs. Each working period multiplies it by a random power of two, and the
-     * next two constants limit the exponent.
+     * The base duration of a period in which the store works. For each period, it is multiplied by a random power of
+     * two. The next two constants limit the exponent.
      */
     private static final long WORKS_NANOS = 10_000_000;
 
     private static final int WORKS_LOG = 8;
 
     /**
-     * The limit of the exponent for long runs, which reach work that a store does only after a while. Such runs cost
-     * ten times as much, so only one in {@link #LONG_ONE_IN} is long.
+     * The limit of the exponent in long runs, which exercise work that a store starts only after a while. A long run
+     * costs ten times as much, so only one run in {@link #LONG_ONE_IN} is long.
      */
     private static final int WORKS_LONG_LOG = 12;
 
@@ -68,8 +68,8 @@ public final class PowerLoss {
     /**
      * The result of one seed.
      *
-     * @param violation describes the loss, or is null if nothing was lost. A loss that the store's documentation permits does not end the
-     *     run, and is reported only if there was no other
+     * @param violation describes the loss, or is null if nothing was lost. A loss that the store's documentation
+     *     permits does not end the run, and is reported only if no other loss occurred
      */
     public record Result(DiskModel diskModel, @Nullable Violation violation) {}
 
@@ -98,7 +98,7 @@ public final class PowerLoss {
         private final Sim sim;
         private final Machine machine;
 
-        /** The time at which each text was acknowledged, by its number. */
+        /** The time at which each text was acknowledged, indexed by the text's number. */
         private final List<Long> promised = new ArrayList<>();
 
         /** The time of the last power loss while the store was open. */
@@ -122,7 +122,7 @@ public final class PowerLoss {
             machine.write("/data/host", "for there has to be a directory");
             machine.main("stores.Keeper", main);
             for (int failure = 0; failure < FAILURES; failure++) {
-                if (failure == 0 || draws.nextInt(4) > 0) { // otherwise it may fail again while the store opens
+                if (failure == 0 || draws.nextInt(4) > 0) { // otherwise the power may fail during the opening
                     opens();
                 }
                 sim.runFor(Duration.ofNanos(draws.nextLong(WORKS_NANOS << draws.nextInt(longest))));

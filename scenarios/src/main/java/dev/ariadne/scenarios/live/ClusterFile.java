@@ -50,8 +50,8 @@ public record ClusterFile(int first, List<Place> places) {
     private static final String FIRST = "first ";
 
     /**
-     * Ports are chosen below the ephemeral range (from 32768 on Linux), so that an outgoing connection cannot take the
-     * port of a node that is down.
+     * Ports are chosen below the ephemeral range (which starts at 32768 on Linux), so that an outgoing connection
+     * cannot take the port of a node that is down.
      */
     private static final int PORT_MIN = 12_000;
 

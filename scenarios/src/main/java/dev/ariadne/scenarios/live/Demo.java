@@ -39,7 +39,9 @@ public final class Demo implements Closeable {
     private static final int SLOTS = 4;
     private static final long REST_MILLIS = 15;
 
-    /** The number of operations retained: enough for half an hour, and small enough for the heap. */
+    /**
+     * The maximum number of operations to retain. That many operations cover half an hour and still fit in the heap.
+     */
     private static final int KEPT_MAX = 500_000;
 
     private static final long SAMPLE_MILLIS = 500;
@@ -71,7 +73,10 @@ public final class Demo implements Closeable {
 
     private int eventsSoFar;
 
-    /** The term of the last reported leader, or 0 before the first. Accessed only by the sampler thread. */
+    /**
+     * The term of the last reported leader, or 0 if no leader has been reported yet. Accessed only by the sampler
+     * thread.
+     */
     private long leaderTerm;
 
     /** Oldest first. */
@@ -220,7 +225,10 @@ public final class Demo implements Closeable {
         };
     }
 
-    /** Waits briefly for a command's result and publishes it as an event. A slow result is published later. */
+    /**
+     * Waits briefly for a command's result and publishes it as an event. If the command takes longer, its result is
+     * published when it arrives.
+     */
     private String await(Future<String> done, String what) throws InterruptedException {
         try {
             String said = done.get(REPLY_MILLIS_MAX, TimeUnit.MILLISECONDS);

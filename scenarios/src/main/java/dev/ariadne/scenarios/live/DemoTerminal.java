@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /** The terminal interface of a {@link Demo}. Prints events and periodic status lines, and executes typed commands. */
 public final class DemoTerminal implements Consumer<DemoSample> {
-    /** One status line is printed per this many samples. */
+    /** The number of samples from one status line to the next. */
     private static final int EVERY = 4;
 
     private final Demo demo;

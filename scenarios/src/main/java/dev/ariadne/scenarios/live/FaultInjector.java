@@ -35,8 +35,8 @@ final class FaultInjector {
     private static final long FAST_PPM = 333_333;
 
     /**
-     * The number of bytes that {@code --plant} removes from each log. It is much less than a log grows in a second, so
-     * that part of the log remains.
+     * The number of bytes that {@code --plant} removes from each log. A log grows by much more than this in one second,
+     * so part of the log always remains.
      */
     private static final int PLANTED_BYTES = 4 << 10;
 
@@ -190,7 +190,10 @@ final class FaultInjector {
         }
     }
 
-    /** Waits for the node to report a full disk, which it notices only when it writes. Returns whether it did. */
+    /**
+     * Waits for the node to report that its disk is full, and returns whether the node reported it. A node notices a
+     * full disk only when it writes.
+     */
     private boolean noticed() throws InterruptedException {
         long begin = System.nanoTime();
         while (System.nanoTime() - begin < NOTICES_NANOS_MAX) {

@@ -37,7 +37,7 @@ final class LiveClients implements Closeable {
         void answered(boolean isUpdate, long begunNanos, long endNanos);
     }
 
-    /** Longer values are not appended to. */
+    /** Clients do not append to a value that is longer than this. */
     private static final int VALUE_CHARS_MAX = 60;
 
     /**
@@ -59,7 +59,8 @@ final class LiveClients implements Closeable {
     private final HttpCalls calls;
 
     /**
-     * The batching transport. Three of every four clients use it, so that faults hit both batched and unbatched calls.
+     * The batching transport. Three of every four clients use it and the others do not, so that faults hit both batched
+     * and unbatched calls.
      */
     private final BatchingCalls batching;
 

@@ -183,7 +183,10 @@ public final class LiveCluster implements Closeable {
         }
     }
 
-    /** Returns the control for a node's clock. It affects only processes started after the first call for that node. */
+    /**
+     * Returns the control for a node's clock. The control affects only the processes that start after this method was
+     * first called for the node.
+     */
     AdjustableClock.Control clockControl(int id) throws IOException {
         return AdjustableClock.control(clock(id));
     }

@@ -17,9 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the history of a real cluster's clients and checks it incrementally. A key is replaced by a new one before
- * its history becomes too long to check. When the retention limit is exceeded, the oldest keys are discarded first.
- * Thread-safe.
+ * Records the history of a real cluster's clients and checks it incrementally. Clients move on to a new key before the
+ * current key's history becomes too long to check. When the retention limit is exceeded, the oldest keys are discarded
+ * first. Thread-safe.
  */
 final class LiveHistory {
     private static final int OPERATIONS_PER_KEY = 120;

@@ -26,7 +26,7 @@ final class LiveOperator {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** The time that a removed node gets to notice its removal and exit. */
+    /** How long to wait for a removed node to notice its removal and exit. */
     private static final long EXIT_NANOS = Duration.ofSeconds(4).toNanos();
 
     private final LiveCluster cluster;
@@ -103,7 +103,10 @@ final class LiveOperator {
         return status == null ? -1 : status.applied();
     }
 
-    /** Returns whether the change was applied. It is rejected if it would currently leave no available majority. */
+    /**
+     * Returns whether the change was applied. The cluster rejects a change if fewer than a majority of the resulting
+     * voters are currently available.
+     */
     private static boolean isDone(Outcome outcome) {
         return outcome instanceof Outcome.Done done && done.result() instanceof Result.MembersChanged;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Measures the recovery time: from the moment when a healthy quorum exists until the first update that started after
- * that moment completes. Thread-safe.
+ * Measures the recovery time. The measurement starts when a healthy quorum exists. It ends at the first completion of
+ * an update that was sent after that moment. Thread-safe.
  */
 final class Recovery implements LiveClients.Listener {
     /** The number of retained updates, which covers about ten seconds. */
@@ -47,7 +47,8 @@ final class Recovery implements LiveClients.Listener {
     }
 
     /**
-     * Waits for the service to recover. {@code healthyNanos} is the recent time since which a healthy quorum exists.
+     * Waits for the service to recover. {@code healthyNanos} is the time at which a quorum became healthy, which must
+     * be recent.
      *
      * @return the recovery time, or empty if the service does not recover within {@code nanosMax} from now
      */

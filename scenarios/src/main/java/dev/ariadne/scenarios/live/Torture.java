@@ -193,7 +193,10 @@ public final class Torture implements Closeable {
         }
     }
 
-    /** Injects a fault. A failure to do so fails the run, because the injection needs only a working cluster. */
+    /**
+     * Injects a fault. If the injection fails, the run fails, because injecting a fault always succeeds on a working
+     * cluster.
+     */
     private void attempt(FaultInjector injector, TortureFault strike) throws InterruptedException {
         try {
             strike(injector, strike);
@@ -220,7 +223,7 @@ public final class Torture implements Closeable {
                 + (after.isEmpty() ? "" : "; after healing, in " + after));
     }
 
-    /** Waits for the service to recover, given that a healthy quorum exists since {@code healthyNanos}. */
+    /** Waits for the service to recover. A quorum has been healthy since the time {@code healthyNanos}. */
     private String back(TortureFault strike, long healthyNanos) throws InterruptedException {
         OptionalLong nanos = recovery.await(healthyNanos, BACK_NANOS_MAX);
         if (nanos.isEmpty()) {
@@ -252,7 +255,7 @@ public final class Torture implements Closeable {
         }
     }
 
-    /** Waits until the given number of nodes respond, and returns the time at which that was the case. */
+    /** Waits until the given number of nodes respond, and returns the time at which they did. */
     private long awaitServing(int enough) throws InterruptedException {
         long begin = System.nanoTime();
         Map<Integer, NodeStatus> serving = cluster.statuses();

@@ -45,8 +45,8 @@ enum TortureFault {
                     PARTITION,
                     WRONG_CLOCKS,
                     SKIPPED_CLOCK -> true;
-            // A rolling restart or replacement has ended when its injection returns. During those, and with a full
-            // disk, the service is intermittent.
+            // A rolling restart or a replacement is already over when the call that injects it returns. While one is in
+            // progress, and while a disk is full, the service is only intermittently available.
             case KILL_ALL, ONE_WAY, SLOW_LINKS, FULL_DISK, ROLLING_RESTART, REPLACE -> false;
         };
     }

@@ -32,8 +32,8 @@ public final class Beginning {
     }
 
     /**
-     * Returns the keys that are rolled back because later values had been committed, with their restored values (null
-     * if the key is absent). All other keys are unchanged.
+     * Returns the keys that are rolled back because they were changed after the inherited state was saved. Each key
+     * maps to its restored value, or to null if the restored state lacks the key. All other keys are unchanged.
      */
     public Map<Bytes, @Nullable Bytes> takenBack() {
         return takenBack;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The check is weaker than Raft's rule: it counts responses to older messages too, and accepts a quorum of any
- * configuration that was in effect while the read waited. It still detects more bugs than waiting for a client to
- * observe a stale value.
+ * configuration that was in effect while the read waited. Even so, it detects more bugs than a check that waits for a
+ * client to observe a stale value.
  */
 final class ConfirmationOracle {
     /** A read that waits for the leader to confirm its leadership. */

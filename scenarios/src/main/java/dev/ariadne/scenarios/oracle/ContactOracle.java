@@ -29,7 +29,10 @@ final class ContactOracle {
         /** The tick at which the current period began. */
         long since;
 
-        /** The sender of the message being handled. It is recorded after any ticks that are due. */
+        /**
+         * The sender of the message being handled. The contact with that sender is recorded only after the ticks that
+         * are due have been counted.
+         */
         @Nullable
         NodeId hearing;
 

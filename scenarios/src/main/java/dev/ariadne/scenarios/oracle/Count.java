@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.oracle;
 
 import java.util.Locale;
 
-/** The counters of a run. They reveal a run that exercised nothing. */
+/** The counters of a run. They show whether the run did any useful work. */
 public enum Count {
     OPERATIONS_DONE,
     /** Operations that completed before the faults ended. */
@@ -40,7 +40,7 @@ public enum Count {
     /** Operations whose session had been evicted. */
     SESSIONS_EXPIRED,
     FAULTS,
-    /** Counts the runs that checked liveness on a healthy quorum while the other nodes stayed faulty. */
+    /** Counts the runs that checked the liveness of a healthy quorum while the other nodes stayed faulty. */
     CORES,
     /**
      * Counts the runs that skipped the liveness check, because so many disks were corrupted that no quorum may be left.
@@ -61,7 +61,10 @@ public enum Count {
     MESSAGES_CUT_OFF,
     MESSAGES_DUPLICATED,
     MESSAGES_DAMAGED,
-    /** Messages dropped because they came from, or were addressed to, an incarnation whose disk was replaced. */
+    /**
+     * Messages that were dropped because their sender or receiver was an old incarnation of a node whose disk has been
+     * replaced.
+     */
     MESSAGES_OF_STRANGERS,
     /** Disk reads, writes and syncs that nodes completed. */
     DISK_COMPLETIONS,

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>DurablePromise: a node sends a vote, a vote request or an acknowledgement only after the corresponding state is
  *       durable.
- *   <li>DurableCommit: a leader commits only at an entry of its own term that is durable on a quorum of its applied
- *       configuration. A joint configuration requires both majorities.
+ *   <li>DurableCommit: a leader advances its commit index only to an entry that is from its own term and is durable on
+ *       a quorum of its applied configuration. A joint configuration requires both majorities.
  *   <li>AckStays: an acknowledged entry stays durable on the node until the leader of a later term replaces it or a
  *       snapshot covers it. The node recovers the entry when it restarts.
  *   <li>Recovery: a disk is recoverable after a worst-case power failure.
@@ -187,7 +187,9 @@ final class DurabilityOracle {
         }
     }
 
-    /** Counts the copies without using the Raft library's quorum code, which is under test. */
+    /**
+     * Counts the voters that hold the entry durably, without using the Raft library's quorum code, which is under test.
+     */
     private void checkOnMajority(int leader, EntryId id, List<NodeId> voters) {
         int copies = 0;
         for (NodeId voter : voters) {

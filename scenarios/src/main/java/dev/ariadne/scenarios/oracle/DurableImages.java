@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>An {@link Inspector} decodes only the data added since the previous call. At every crash, and periodically in
  * between, a copy of the disk loses power and is recovered in full. Both results must agree.
  *
- * <p>The image of a replaced disk is the last image computed for it. Its acknowledged entries still count towards a
- * quorum, because no node votes in the old voter's place until that voter is removed.
+ * <p>The image of a replaced disk is the last image computed for it. The entries that were acknowledged from that disk
+ * still count towards a quorum, because no node votes in the old voter's place until that voter is removed.
  */
 final class DurableImages {
-    /** The number of incrementally derived images between two full recoveries. */
+    /** The number of images that are computed incrementally between two full recoveries. */
     private static final int DERIVED_PER_RECOVERED = 64;
 
     /** The cached image of one disk. */
@@ -46,8 +46,8 @@ final class DurableImages {
     private final Map<Integer, Map<Long, Known>> known = new TreeMap<>();
 
     /**
-     * The durable state that each node had before an older copy replaced its disk. It is kept until the node uses the
-     * copy.
+     * The durable state that each node had before its disk was replaced by an older copy. That state is kept until the
+     * node uses the copy.
      */
     private final Map<Integer, @Nullable Image> before = new TreeMap<>();
 

@@ -25,8 +25,8 @@ import java.util.TreeSet;
  *   <li>OneVote: a node votes for at most one candidate per term, and recovers its vote after a restart.
  *   <li>Elected: a leader has the votes of a quorum of its applied configuration. A joint configuration requires both
  *       majorities.
- *   <li>TermMonotonic: the term of a running node never decreases. A node never restarts in a term below one in which
- *       it voted or acknowledged entries.
+ *   <li>TermMonotonic: the term of a running node never decreases. After a restart, a node's term is at least as high
+ *       as every term in which it voted or acknowledged entries.
  *   <li>PreVote: no node adopts the term of a pre-vote request or of a granted pre-vote. With CheckQuorum, a leader
  *       never grants a pre-vote. A candidate campaigns only after a quorum has granted pre-votes for exactly that term.
  * </ul>

@@ -90,7 +90,10 @@ final class EventCounter {
         view.counts().add(what, 1);
     }
 
-    /** Writes an event to the trace. Role changes get their own record kind, because reports are built around them. */
+    /**
+     * Writes an event to the trace. Role changes get their own record kind, because reports use them as their main
+     * events.
+     */
     private void trace(int node, RaftEvent event) {
         World world = view.cluster().world();
         if (!world.trace().isTold()) {

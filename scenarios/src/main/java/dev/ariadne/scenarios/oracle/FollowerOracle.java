@@ -19,10 +19,10 @@ import java.util.Map;
  * with another failure, so these rules are checked directly on every message.
  *
  * <ul>
- *   <li>CommitTold: a follower commits no further than the commit index in the current message, and no further than the
- *       last entry that this message covers (§5.3).
- *   <li>AcknowledgedTold: a follower acknowledges only entries that it has committed or that the leader of that term
- *       has sent or matched.
+ *   <li>CommitTold: a follower does not advance its commit index beyond the commit index in the current message, or
+ *       beyond the last entry that this message covers (§5.3).
+ *   <li>AcknowledgedTold: a follower acknowledges an entry only if it has committed the entry, or if the leader of that
+ *       term has sent the entry or confirmed that it matches the leader's log.
  *   <li>Chunks: a follower reports no more bytes of a snapshot than it has received in chunks of that snapshot.
  *   <li>NewestSnapshot: a restart uses the newest snapshot on the disk.
  *   <li>LogKept: after its tail is overwritten, a log returns the new entries, even if the storage still completes
@@ -31,8 +31,8 @@ import java.util.Map;
  */
 final class FollowerOracle {
     /**
-     * The number of inputs after a truncation for which the oracle compares the log. It is large enough to include all
-     * pending storage responses.
+     * After a truncation, the oracle compares the node's log with its own copy for this many inputs. The number is
+     * large enough to include all pending storage responses.
      */
     private static final int COMPARISONS = 100;
 
@@ -49,7 +49,10 @@ final class FollowerOracle {
          */
         long snapshot;
 
-        /** The highest index that the leader of {@link #describedTerm} has sent or matched in an accepted append. */
+        /**
+         * The highest index that the leader of {@link #describedTerm} has sent, or has shown to match its own log, in
+         * an append that the follower accepted.
+         */
         long describedIndex;
 
         long describedTerm;

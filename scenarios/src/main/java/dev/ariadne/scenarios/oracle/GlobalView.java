@@ -171,7 +171,10 @@ final class GlobalView {
         report("Recovery", node, "after a power failure now, recovery would fail: " + e.getMessage());
     }
 
-    /** Returns the durable state of the member's incarnation that is listed in the leader's address book. */
+    /**
+     * Returns the durable state of a member. If the member has had several incarnations, uses the one that the leader's
+     * address book lists.
+     */
     @Nullable
     Image image(NodeId member, int leader) {
         KvServer server = cluster().server(leader);

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 final class HandoverOracle {
     private final GlobalView view;
 
-    /** The term in which each node last began a transfer. Removed when the node appends again as leader. */
+    /**
+     * The term in which each node last began a transfer. A node's entry is removed when the node next appends to its
+     * log as leader.
+     */
     private final Map<Integer, Long> begun = new TreeMap<>();
 
     HandoverOracle(GlobalView view) {

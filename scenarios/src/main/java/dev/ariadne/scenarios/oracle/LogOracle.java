@@ -62,7 +62,7 @@ final class LogOracle {
         view.node(node).log = null;
     }
 
-    /** Returns the hashed entry on which a compacted log is based, and checks that this entry is committed. */
+    /** Returns the link of the last entry that was compacted out of a log, and checks that this entry is committed. */
     private Link committedLink(int node, EntryId base) {
         if (base.index() == 0) {
             return Link.ZERO;

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *       same index. Each client request takes effect at most once.
  *   <li>Answered: a successful response to a command corresponds to a committed entry. Every result, including that of
  *       a read, equals the model's.
- *   <li>Acknowledged: at the end of a run, each acknowledged write took effect once, each rejected write never, and
- *       each indeterminate write at most once. Every value that was read had been written.
+ *   <li>Acknowledged: at the end of a run, each acknowledged write has taken effect exactly once, no rejected write has
+ *       taken effect, and each indeterminate write has taken effect at most once. Every value that was read had been
+ *       written.
  * </ul>
  */
 final class MachineOracle {
@@ -112,7 +113,7 @@ final class MachineOracle {
         return read instanceof Leased leased ? leased.read() : read;
     }
 
-    /** Checks that a watch response omits no change and contains none that the node has not applied. */
+    /** Checks that a watch response omits no change, and contains no change that the node has not applied. */
     private void checkWatch(int node, Watch watch, Result result, long applied) {
         if (result instanceof Result.Forgotten forgotten) {
             view.met(Situation.WATCH_TOO_LATE);

@@ -41,7 +41,10 @@ final class MembershipOracle {
 
     private final Map<Long, AddressBook> contacts = new TreeMap<>();
 
-    /** The index of each node's last installed snapshot. Below that index, its state and configuration may disagree. */
+    /**
+     * The index of each node's last installed snapshot. While the node's applied index is below that index, its state
+     * and its configuration may disagree.
+     */
     private final Map<Integer, Long> restored = new TreeMap<>();
 
     /** @param first the initial configuration, or the empty one if the log adds the initial members */
@@ -129,7 +132,9 @@ final class MembershipOracle {
         return possibleConfigurations().stream().allMatch(configuration -> isQuorum(configuration, ids, all));
     }
 
-    /** Returns the voters of each configuration that {@link #isCore} considers. A joint one yields two groups. */
+    /**
+     * Returns the voters of each configuration that {@link #isCore} considers. A joint configuration yields two groups.
+     */
     List<List<Integer>> voterGroups() {
         return possibleConfigurations().stream()
                 .flatMap(configuration -> Stream.of(configuration.voters(), configuration.votersOutgoing()))
@@ -217,8 +222,8 @@ final class MembershipOracle {
     }
 
     /**
-     * Returns whether all quorums of the two configurations intersect. Tries every subset of the nodes, looking for a
-     * quorum of the first whose complement is a quorum of the second.
+     * Returns whether every quorum of one configuration intersects every quorum of the other. Tries every subset of the
+     * nodes, looking for a quorum of the first configuration whose complement is a quorum of the second.
      */
     private static boolean overlap(Configuration one, Configuration other) {
         List<NodeId> nodes = new ArrayList<>(one.members());

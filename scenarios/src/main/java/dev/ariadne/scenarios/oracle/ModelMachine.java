@@ -113,7 +113,8 @@ final class ModelMachine {
     }
 
     /**
-     * Returns the keys whose current value differs from their value at index {@code earlier}, with the earlier values.
+     * Returns the keys whose current value differs from their value at index {@code earlier}, each mapped to that
+     * earlier value.
      */
     Map<Bytes, @Nullable Bytes> changedSince(long earlier) {
         Map<Bytes, @Nullable Bytes> changed = new TreeMap<>();
@@ -193,7 +194,10 @@ final class ModelMachine {
         return Arrays.equals(Arrays.copyOf(bytes, Math.min(bytes.length, prefix.length())), prefix.toByteArray());
     }
 
-    /** Returns whether the given sessions equal the open sessions in ID, last sequence number and last result. */
+    /**
+     * Returns whether the given sessions have the same IDs, last sequence numbers and last results as the model's open
+     * sessions.
+     */
     boolean isOpen(Map<Long, Sessions.Session> others) {
         return others.size() == sessions.size()
                 && others.entrySet().stream().allMatch(other -> {

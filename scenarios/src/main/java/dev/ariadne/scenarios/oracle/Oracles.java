@@ -75,7 +75,7 @@ public final class Oracles implements ClusterListener {
     /** The applied index at which each node's state was last checked, or -1 if the node has just started. */
     private final List<Long> applied = new ArrayList<>();
 
-    /** @param mayStop whether a disk fault currently justifies that the given node stops */
+    /** @param mayStop tests whether a disk fault currently gives the node a legitimate reason to stop */
     public Oracles(Knobs knobs, IntPredicate mayStop, Counts counts) {
         this(knobs, mayStop, new GlobalView(counts), Configuration.EMPTY, null);
     }
@@ -146,7 +146,9 @@ public final class Oracles implements ClusterListener {
         return leader == 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
-    /** Returns the voters of each configuration that {@link #isCore} considers. A joint one yields two groups. */
+    /**
+     * Returns the voters of each configuration that {@link #isCore} considers. A joint configuration yields two groups.
+     */
     public List<List<Integer>> voterGroups() {
         return memberships.voterGroups();
     }
@@ -182,7 +184,10 @@ public final class Oracles implements ClusterListener {
         return new Oracles(knobs, mayStop, view.heir(first.last()), first.configuration(), model);
     }
 
-    /** Checks that a correct cluster could be restored from backups and from the current disks. Works on copies. */
+    /**
+     * Checks that a correct cluster could be restored from backups and from the current disks. The check uses copies,
+     * so it does not affect the running cluster.
+     */
     public void checkSuccessors() {
         successors.check(this::isCore);
     }

@@ -20,7 +20,7 @@ final class PatienceOracle {
     private final long tickNanos;
     private final long electionTicks;
 
-    /** The local time of each node's first tick after it last voted for another node. */
+    /** For each node, the time on its own clock of the first tick after its latest vote for another node. */
     private final Map<Integer, Long> ticksFrom = new TreeMap<>();
 
     PatienceOracle(GlobalView view, Knobs knobs) {
@@ -36,7 +36,10 @@ final class PatienceOracle {
         }
     }
 
-    /** Called when the node has another reason to campaign, or has lost its election timer in a restart. */
+    /**
+     * Lifts the requirement to wait. Called when the node has a reason to campaign other than a timeout, or when a
+     * restart has discarded its election timer.
+     */
     void excused(int node) {
         ticksFrom.remove(node);
     }

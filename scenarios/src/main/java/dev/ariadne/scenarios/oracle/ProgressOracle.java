@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks a leader's record of its followers' progress whenever it commits or receives a stale acknowledgement.
+ * Checks a leader's record of its followers' progress whenever the leader commits entries or receives a stale
+ * acknowledgement.
  *
  * <ul>
  *   <li>Match: the entry at a follower's match index is durable on that follower, unless the follower is already in a

@@ -2,7 +2,10 @@ package dev.ariadne.scenarios.oracle;
 
 import java.util.Locale;
 
-/** Coverage points that runs should reach occasionally. A batch that never reaches one has not tested it. */
+/**
+ * Coverage points that runs should reach occasionally. If a batch never reaches a situation, that situation is
+ * untested.
+ */
 public enum Situation {
     /** Two nodes are leaders at the same time, in different terms. */
     TWO_LEADERS,

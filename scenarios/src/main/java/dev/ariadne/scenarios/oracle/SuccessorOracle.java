@@ -25,12 +25,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the cluster could be restored if it were lost now. Runs the production restore code on copies.
+ * Checks that the cluster could be restored if it were lost now. Runs the production restore code on copies of the
+ * data.
  *
  * <ul>
  *   <li>Backup: a backup holds the state at its revision, and so does a disk that is restored from it.
- *   <li>NewCluster: in any majority of disks after a power failure, the disk with the highest last entry holds all
- *       committed entries. A new cluster that starts from that disk has all of them.
+ *   <li>NewCluster: after a power failure, take any majority of the disks. Among them, the disk with the most
+ *       up-to-date log holds all committed entries, and so does a new cluster that starts from that disk.
  * </ul>
  */
 final class SuccessorOracle {

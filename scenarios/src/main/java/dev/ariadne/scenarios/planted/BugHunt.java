@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings for detecting planted changes. Bugs and benign changes are checked by the oracles over ranges of seeds,
- * and determinism leaks by running seeds twice.
+ * The settings for detecting planted changes. For a bug or a benign change, the oracles check ranges of seeds. For a
+ * determinism leak, each seed is run twice.
  *
  * @param ranges the number of seed ranges; null for the default of the change's kind
  * @param seeds the number of seeds in each range; null for the default
@@ -29,8 +29,8 @@ record BugHunt(
     private static final Pattern DIFFERS = Pattern.compile(".* DIFFER, first seed (\\d+)");
 
     /**
-     * Returns whether runs can detect this kind of change. Only the simulator's unit tests detect changes that weaken
-     * the simulator.
+     * Returns whether runs can detect this kind of change. Runs cannot detect a change that weakens the simulator; only
+     * the simulator's unit tests can.
      */
     static boolean hunts(Kind kind) {
         return kind != Kind.HARNESS;

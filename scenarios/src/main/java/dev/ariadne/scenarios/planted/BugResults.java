@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BugResults {
     /**
-     * Null if the working tree has uncommitted changes. Such results are not saved, because no commit identifies the
-     * code.
+     * The file of results, or null if the working tree has uncommitted changes. Such results are not saved, because no
+     * commit identifies the code.
      */
     private final @Nullable Path file;
 

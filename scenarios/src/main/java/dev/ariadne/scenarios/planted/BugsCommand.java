@@ -194,7 +194,7 @@ public final class BugsCommand implements Callable<Integer> {
         return results == null ? checkout.results() : results;
     }
 
-    /** Saves the first plan that shrinks well, among the seeds in which an expected oracle found the bug. */
+    /** Tries the seeds in which an expected oracle found the bug, and saves the first plan that shrinks well. */
     private void savePlan(PlantedBugResult caught, PlantedJvm planted) throws IOException {
         PlantedBug bug = caught.bug();
         if (bug.hasPlan() && SavedPlanCheck.objection(bug, bug.plan(), planted) == null) {

@@ -18,8 +18,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The source tree from which this program was built, and patched copies of it. Only the folder of copies is ever
- * written to, and a build may delete that folder.
+ * The source tree from which this program was built, and patched copies of it. This class writes only to the folder
+ * that holds the copies. A build may delete that folder.
  *
  * @param root the folder that contains the modules
  */
@@ -47,7 +47,7 @@ public record Checkout(Path root) {
         return root.resolve("scenarios/bugs");
     }
 
-    /** Returns the folder of their results, which a build may delete. */
+    /** Returns the folder that holds the results of the planted bugs. A build may delete it. */
     Path results() {
         return root.resolve("scenarios/target/bugs-results");
     }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Prints the oracle that a plan violates, as a whole and without each of its faults. {@link SavedPlanCheck} runs it with each
- * bug planted.
+ * Runs a plan once with all its faults and once without each fault, and prints the oracle that fails in each run.
+ * {@link SavedPlanCheck} runs it with each bug planted.
  */
 @Command(
         name = "needs",

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
  * @param patch the file
  * @param kind the expected result
  * @param summary a one-line description of the change
- * @param rows entries in a list of mistakes that other implementations made, such as {@code RC-01}; may be empty
+ * @param rows the IDs, such as {@code RC-01}, of matching mistakes that other implementations have made; may be empty
  * @param expected the oracles that detect it for the right reason; for a {@link Kind#BENIGN} change, those that may
  *     fail
  * @param scenario the scenario in which they detect it
- * @param test a unit test that fails with the change, if no saved plan does
+ * @param test a unit test that fails with the change, for changes that no saved plan detects
  * @param modules the modules whose sources it changes
  * @param hash the hash of the change, without the header
  */
@@ -71,7 +71,10 @@ record PlantedBug(
         modules = List.copyOf(modules);
     }
 
-    /** Returns all patches in a folder and its subfolders, with the bugs first, ordered by name. */
+    /**
+     * Returns all patches in a folder and its subfolders. Bugs come first, and patches of the same kind are ordered by
+     * name.
+     */
     static List<PlantedBug> all(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(ENDING))
@@ -112,7 +115,9 @@ record PlantedBug(
                 hash(text));
     }
 
-    /** A plan that fails with the bug and passes without it; most bugs have one. */
+    /**
+     * Returns the path of the saved plan, which fails with the bug and passes without it. Most bugs have such a plan.
+     */
     Path plan() {
         return patch.resolveSibling(name + ".plan");
     }

@@ -71,8 +71,8 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
     }
 
     /**
-     * Returns the median number of seeds until the first failure of a range. A range without a failure counts as the
-     * largest.
+     * Returns the median number of seeds until the first failure of a range. A range without a failure is sorted after
+     * all other ranges.
      */
     String median() {
         List<Long> ordinals = ranges.stream()

@@ -44,8 +44,8 @@ final class SavedPlanCheck {
     }
 
     /**
-     * Returns the oracle that fails with the bug planted, for the whole plan and without each of its faults. An empty
-     * string means that the run passed.
+     * Runs the plan with the bug planted, first with all its faults and then without each fault, and returns the oracle
+     * that fails in each run. An empty string means that the run passed.
      */
     private static List<String> failed(Path plan, PlantedJvm planted) throws IOException {
         List<String> oracles = new ArrayList<>();
@@ -98,7 +98,9 @@ final class SavedPlanCheck {
         return Files.readAllLines(file).size();
     }
 
-    /** Removes each fault without which the bug still violates another of its expected oracles. */
+    /**
+     * Removes each fault that is not needed, because one of the bug's expected oracles still fails without that fault.
+     */
     private static void leaveOutFaults(PlantedBug bug, Path file, PlantedJvm planted) throws IOException {
         List<String> failed = failed(file, planted);
         for (int fault = 1; fault < failed.size(); fault++) {

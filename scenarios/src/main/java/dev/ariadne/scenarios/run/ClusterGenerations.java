@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The successive clusters of a run, and the oracles of the current one. Clients do not know that the cluster was
- * replaced, so all clusters share one history. A new cluster that starts from the most up-to-date disk rolls nothing
- * back. A rollback to a backup is recorded in the history as if a client had written the restored values.
+ * replaced, so all clusters share one history. No value is rolled back if the new cluster starts from the most
+ * up-to-date disk. A rollback to a backup is recorded in the history as if a client had written the restored values.
  */
 final class ClusterGenerations implements Successors {
     private final KvCluster cluster;

@@ -3,8 +3,8 @@ package dev.ariadne.scenarios.run;
 import dev.ariadne.kvstore.cli.CommandLines;
 
 /**
- * Information from the launcher script. An installed archive's launcher passes the name by which it was called; a
- * checkout's launcher passes nothing.
+ * Information from the launcher script. The launcher of an installed archive passes the name by which it was called.
+ * The launcher in a source checkout passes no name.
  */
 public final class Launcher {
     /** The text that {@code --version} prints. */

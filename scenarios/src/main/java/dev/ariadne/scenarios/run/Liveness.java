@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first phase heals only a core: a random set of nodes that holds a quorum of every configuration that any node
  * still uses. The other nodes keep their faults and receive nothing from the core, although the core may receive their
- * messages. The core must still reach agreement and respond. Tolerating nodes that only send requires both PreVote and
- * CheckQuorum; without these, messages from outside the core are dropped too.
+ * messages. The core must still reach agreement and respond. A cluster needs both PreVote and CheckQuorum to tolerate
+ * nodes that can send but cannot receive. If either is disabled, messages from outside the core are dropped too.
  *
- * <p>The second phase heals all nodes and requires the same of them. The last phase checks that an idle cluster becomes
- * quiescent.
+ * <p>The second phase heals all nodes, which must then also reach agreement and respond. The last phase checks that an
+ * idle cluster becomes quiescent.
  */
 final class Liveness {
     /**
@@ -121,8 +121,8 @@ final class Liveness {
     }
 
     /**
-     * Blocks messages from the healed quorum to the other nodes, so that none of those can become its leader. Messages
-     * to the quorum pass only if PreVote and CheckQuorum are enabled.
+     * Blocks messages from the healed quorum to the other nodes, so that no outside node can become the quorum's
+     * leader. Messages to the quorum pass only if PreVote and CheckQuorum are enabled.
      */
     private void cutOff(List<Integer> core) {
         boolean guarded = knobs.get(Knob.PRE_VOTE) == 1 && knobs.get(Knob.CHECK_QUORUM) == 1;
@@ -186,7 +186,10 @@ final class Liveness {
         return false;
     }
 
-    /** Observes the healthy cluster, first without requests for four election timeouts, and then with a few. */
+    /**
+     * Observes the healthy cluster. The cluster first gets no requests for four election timeouts, and then gets a few
+     * requests.
+     */
     private void rest() {
         long timeout = knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS);
         pass(timeout); // let messages in flight arrive
@@ -241,8 +244,8 @@ final class Liveness {
 
     /**
      * Reports a violation, unless lost disk data explains why there is no quorum. That can happen if a pending
-     * membership change has made a corrupted node a voter. If no disk has lost data, the report blames the operators'
-     * requests.
+     * membership change has made a corrupted node a voter. If there is no quorum although no disk has lost data, the
+     * operator's requests must have left too few voters, and the report says so.
      */
     private void reportUnlessCorrupted(String what) {
         if (oracles.isCore(whole())) {

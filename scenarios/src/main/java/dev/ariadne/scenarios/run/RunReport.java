@@ -27,8 +27,8 @@ public record RunReport(
         SortedMap<String, Effect> effects,
         History history) {
     /**
-     * Returns a copy that is small enough to keep thousands of. The omitted history can be reproduced from the seed,
-     * and for a third-party system from its version.
+     * Returns a copy without the history, so that thousands of reports fit in memory. The history can be reproduced
+     * from the seed and, for a third-party system, the system's version.
      */
     RunReport withoutHistory() {
         SortedMap<String, String> version = new TreeMap<>(plan.knobs());

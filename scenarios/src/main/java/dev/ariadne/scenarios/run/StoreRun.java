@@ -33,9 +33,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a plan for the key-value store. It checks safety under faults, then {@link Liveness} while and after the faults
- * end, and finally the recorded history. The history is also checked continuously, so a run ends at the event that
- * makes it non-linearizable.
+ * One run of a plan for the key-value store. The run first checks safety while faults are injected. It then checks
+ * {@link Liveness} during and after the healing of the faults, and finally checks the recorded history. The history is
+ * also checked continuously, so a run ends at the event that makes it non-linearizable.
  */
 final class StoreRun {
     /** A run with more events than this is treated as non-terminating. */
@@ -44,12 +44,12 @@ final class StoreRun {
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
     /**
-     * Indeterminate operations make this search expensive, because each may have changed the contents of any later
-     * page.
+     * The step budget for checking all keys as one object. Indeterminate operations make that search expensive, because
+     * each of them may have changed any page that a later range query returns.
      */
     private static final long TOGETHER_STEPS_MAX = 50_000;
 
-    /** The number of times in a run that the initial state of a successor cluster is checked. */
+    /** How many times a run checks that a replacement cluster could be restored from the current one. */
     private static final int SUCCESSORS = 4;
 
     private final Sim sim;
@@ -179,7 +179,10 @@ final class StoreRun {
         }
     }
 
-    /** Schedules random moments at which a backup is taken or a majority is permanently lost. */
+    /**
+     * Schedules checks, at random times, that the cluster could be restored from a backup or after the permanent loss
+     * of a majority.
+     */
     private void scheduleSuccessors() {
         Draws draws = Draws.of(plan.seed(), "successors");
         for (int i = 0; i < SUCCESSORS; i++) {
@@ -254,7 +257,7 @@ final class StoreRun {
                         .toList());
     }
 
-    /** Whether a planned fault of a node's disk may by now have stopped it. */
+    /** Returns whether a planned disk fault may have stopped the node by now. */
     private boolean diskFails(int node) {
         return faults().stream().anyMatch(timed -> timed.at() <= world.now() && stops(timed.fault()) == node);
     }
@@ -279,7 +282,10 @@ final class StoreRun {
         return 0;
     }
 
-    /** Corruption must not affect a majority, and must not be combined with an operator's replacement of a machine. */
+    /**
+     * Returns the groups of nodes in each of which a majority must stay free of corruption. Once the operator has
+     * replaced a machine, each node is a group of its own, so that no disk may be corrupted.
+     */
     private List<List<Integer>> voterGroups() {
         return counts.get(Count.MACHINES_REPLACED) == 0
                 ? oracles().voterGroups()

@@ -44,7 +44,10 @@ final class StoreSystem implements TestedSystem {
         }
     }
 
-    /** Rethrows any exception of the run. The oracles report the store's own failures, so it means an invalid plan or a simulator bug. */
+    /**
+     * Simulates the plan, and rethrows any exception from the run. The oracles report failures of the store itself, so
+     * an exception means that the plan is invalid or that the simulator has a bug.
+     */
     private static StoreRun simulate(Plan plan, Trace trace, long until) {
         List<StoreRun> finished = new ArrayList<>();
         Sim sim = Sim.play(started -> finished.add(StoreRun.perform(started, plan, until)), plan, Budget.USUAL, trace);

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public interface TestedSystem extends PlanRunner<RunReport> {
-    /** Returns the system that a scenario tests. The store gets all unknown names, because its plans may have any name. */
+    /**
+     * Returns the system that a scenario tests. An unknown name selects the store, because the store's plans may have
+     * any scenario name.
+     */
     static TestedSystem of(String scenario) {
         return List.of(new ZooKeeperSystem(), new StoreSystem()).stream()
                 .filter(system -> system.hasScenario(scenario))

@@ -1,4 +1,7 @@
-/** Runs plans of the scenarios and reports their results. Also keeps the former names of the public commands. */
+/**
+ * Runs plans of the scenarios and reports their results. Also contains deprecated classes that keep the former class
+ * names of the public commands working.
+ */
 @Internal
 @NullMarked
 package dev.ariadne.scenarios.run;

@@ -73,7 +73,7 @@ final class AllKeys {
         complete(begun, begun.key(), operation.outcome(), operation.output());
     }
 
-    /** Records a page. If more pages follow, it covers the range only up to its own last key. */
+    /** Records a page. If more pages follow, this page covers the range only up to the page's last key. */
     void complete(Operation begun, KvOperation.Range range, Result.Page page) {
         Map<String, String> found = new LinkedHashMap<>();
         String last = "";
@@ -105,8 +105,8 @@ final class AllKeys {
     }
 
     /**
-     * Returns the lower bound of a range query. The key after which it continues may come from a query for another
-     * prefix.
+     * Returns the lower bound of a range query. That is the prefix or the key that follows the previous page, whichever
+     * is greater. The previous page may belong to a query for another prefix.
      */
     private static String from(KvOperation.Range range) {
         String prefix = range.prefix().toUtf8();

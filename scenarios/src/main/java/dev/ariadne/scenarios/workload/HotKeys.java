@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Maps each of the few slots that clients contend for to its current key. A key is replaced by a fresh one when it has
- * too many open operations (including indeterminate ones) or too long a history. The cost of a linearizability check
- * grows steeply with the number of open operations, and steadily with the length of the history.
+ * Clients contend for a few slots, and this class maps each slot to its current key. A key is replaced by a fresh one
+ * when it has too many open operations (including indeterminate ones) or too long a history. The cost of a
+ * linearizability check grows steeply with the number of open operations, and steadily with the length of the history.
  */
 final class HotKeys {
     private static final int OPEN_MAX = 8;

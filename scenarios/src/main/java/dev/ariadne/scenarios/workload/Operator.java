@@ -47,7 +47,7 @@ final class Operator {
     /** The endpoint for requests whose responses are ignored. */
     private static final int NO_REPLY_ENDPOINT = ENDPOINT + 1;
 
-    /** An offset that is added to an incarnation number to get one that no node ever has. */
+    /** Adding this offset to an incarnation number gives an incarnation that no node ever has. */
     private static final long NEVER = 1_000_000;
 
     private static final ByteBuffer EMPTY = Bytes.EMPTY.buffer();
@@ -90,7 +90,10 @@ final class Operator {
     /** Whether a step with an unknown outcome may have taken effect, or may still do so. */
     private boolean uncertain;
 
-    /** Whether the only remaining task is to leave a joint configuration that needs an explicit request. */
+    /**
+     * Whether the operator must still request, as its last step, that the cluster leave a joint configuration that does
+     * not end automatically.
+     */
     private boolean leavesAtLast;
 
     /** Whether the operator has stopped starting new changes. */
@@ -230,7 +233,7 @@ final class Operator {
     }
 
     /**
-     * Loses a node permanently, but only if the membership is certain and the other nodes form a quorum. The cluster
+     * Destroys a node permanently, but only if the membership is certain and the other nodes form a quorum. The cluster
      * then stays available only if later operator requests preserve its majority.
      */
     private void lose(int node) {
@@ -304,10 +307,10 @@ final class Operator {
 
     /**
      * Returns a no-op change that acts as a barrier. It is accepted only after the previous change has finished and its
-     * joint configuration has been left, and only a node that is still a member can complete it.
+     * joint configuration has been left, and only a node that is still a member can report its success.
      *
-     * <p>Only then is it safe to shut down nodes whose votes the previous configuration needed, because a leader that
-     * removes itself may be the only node that knows of the removal.
+     * <p>Nodes whose votes the previous configuration needed may be shut down only after this barrier. Until then, a
+     * leader that removes itself may be the only node that knows of the removal.
      */
     private Step settled(Runnable then) {
         Single nothing = new Single(Kind.UPDATE, null);

@@ -14,8 +14,8 @@ public final class OperatorMix {
     private static final long MEAN_PAUSE_NANOS = 300_000_000;
 
     /**
-     * The minimum time before a disk copy is restored. It is longer than one tick, within which a node reports the
-     * state of its disk to its peers.
+     * The minimum time before a disk copy is restored. It is longer than one tick, because a node needs up to one tick
+     * to report the state of its disk to its peers.
      */
     private static final long PUT_BACK_NANOS_MIN = 100_000_000;
 

@@ -34,8 +34,8 @@ sealed interface PlannedChange {
     record Replace(int node) implements PlannedChange {}
 
     /**
-     * Requests a joint membership change that only updates the given voter, and so changes nothing. Waits neither for
-     * the change in progress nor for a response.
+     * Requests a joint membership change that merely updates the given voter, so the membership stays the same. The
+     * operator sends it even if another change is in progress, and does not wait for a response.
      */
     record Rush(int node) implements PlannedChange {}
 
@@ -49,7 +49,7 @@ sealed interface PlannedChange {
     /** Promotes a learner to a voter. */
     record Promote(int node) implements PlannedChange {}
 
-    /** Loses a node permanently, if the cluster can spare it. */
+    /** Destroys a node permanently, if the cluster can spare it. */
     record Lose(int node) implements PlannedChange {}
 
     /** Saves a copy of a node's disk, like a snapshot of a virtual machine. */

@@ -62,7 +62,9 @@ public final class Workload {
         @Nullable
         Begun begun;
 
-        /** Whether changes that this client saw were rolled back, and the client has not been notified yet. */
+        /**
+         * Whether a rollback has undone changes that this client saw, and the client has not yet been notified of that.
+         */
         boolean mustStartOver;
 
         Worker(int number, SimClient client) {
@@ -175,8 +177,8 @@ public final class Workload {
     }
 
     /**
-     * Called when a new cluster has replaced the old one, keeping the entries up to index {@code last}. The store must
-     * notify clients that watch from a later revision that changes are missing.
+     * Called when a new cluster has replaced the old one and has kept the entries up to index {@code last}. If a client
+     * watches from a later revision, the store must tell that client that changes are missing.
      */
     public void beginAnew(int members, long last) {
         workers.stream().filter(worker -> worker.watched > last).forEach(worker -> worker.mustStartOver = true);
@@ -316,7 +318,8 @@ public final class Workload {
             int last = page.pairs().size() - 1;
             worker.lastKey = page.more() ? page.pairs().get(last).key() : null;
         } else if (watches && finished.result() instanceof Result.Changes changes) {
-            // A node that has just joined may have no newer revision, so such a response proves nothing.
+            // A node that has just joined may not have a revision newer than the watched one. A response without a
+            // newer revision is therefore not a violation.
             if (worker.mustStartOver && changes.revision() > worker.watched) {
                 complain.accept("a watcher saw changes up to revision " + worker.watched
                         + ", which were rolled back, but received only " + changes);

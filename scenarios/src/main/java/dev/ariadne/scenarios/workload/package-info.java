@@ -1,6 +1,6 @@
 /**
  * The workloads of simulated clients and operators. Client operations are chosen so that their history is quick to
- * check, while the operator reconfigures the cluster.
+ * check. The operator reconfigures the cluster while the clients run.
  */
 @Internal
 @NullMarked

@@ -14,8 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses one client's next call and records the responses. The client itself is a program that knows nothing about
- * plans.
+ * Chooses one client's next call and records the responses. The client program itself knows nothing about plans.
  *
  * <p>The history models each call as a key-value operation. A create is a compare-and-set from null, and a conditional
  * set is a compare-and-set from the value that had the expected version. Versions restart when a znode is recreated, so
@@ -83,7 +82,10 @@ final class Caller implements UnaryOperator<List<Object>> {
         return unknown;
     }
 
-    /** Takes the response to the last call, which is empty for a newly started client, and returns the next call. */
+    /**
+     * Takes the response to the previous call, and returns the next call. A newly started client passes an empty
+     * response.
+     */
     @Override
     public List<Object> apply(List<Object> answer) {
         PlannedCall last = current;
@@ -187,8 +189,8 @@ final class Caller implements UnaryOperator<List<Object>> {
     }
 
     /**
-     * Checks the order of zxids. A write must follow every zxid that any client had seen, and a read must not precede
-     * any zxid that this session has seen.
+     * Checks the order of zxids. A write must get a higher zxid than any that a client had seen before the call. A read
+     * must not show a state older than one that this session has already seen.
      */
     private void check(PlannedCall call, Seen shown) {
         Seen before = seen.get(call.node());

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class Ensemble {
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-    /** The last log message of a server that fails to start. It follows the reason. */
+    /** The last log message of a server that fails to start. The server logs the reason just before this message. */
     private static final String GIVES_UP = "exiting abnormally";
 
     private final List<Machine> machines = new ArrayList<>();
@@ -39,8 +39,8 @@ final class Ensemble {
     /**
      * Creates the servers without starting them.
      *
-     * @param complaints receives each server that fails to start, with its logged reason; returns whether to delete its
-     *     data
+     * @param complaints called with each server that fails to start and the reason that the server logged; returns
+     *     whether to delete that server's data
      */
     Ensemble(Sim sim, EnsembleSettings settings, ClassLoader programs, BiPredicate<Integer, String> complaints) {
         this.sim = sim;

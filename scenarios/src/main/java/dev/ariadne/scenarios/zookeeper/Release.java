@@ -14,8 +14,8 @@ public final class Release {
     private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+(-[A-Za-z0-9.-]+)?");
 
     /**
-     * The loaded releases, by version. They are cached because a program's classes are reused only with the same
-     * loader.
+     * The loaded releases, by version. They are cached because the simulator reuses a program's classes only if it gets
+     * the same class loader again.
      */
     private static final Map<String, Release> LOADED = new TreeMap<>();
 

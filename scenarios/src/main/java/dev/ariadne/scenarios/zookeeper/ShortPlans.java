@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The settings and faults of a guided search. Its runs are short and have few operations, because faults that wait at code sites do not
- * need a busy server to hit something.
+ * The settings and faults of a guided search. The runs are short and have few operations. That is enough, because a
+ * fault that is triggered at a code site takes effect even if the server is not busy.
  */
 final class ShortPlans {
     static final long PAUSE_NANOS = 200_000_000;
@@ -24,7 +24,10 @@ final class ShortPlans {
     private static final long SECOND = 1_000_000_000L;
     private static final long OUTAGE_NANOS = 8 * SECOND;
 
-    /** The kinds other than crashes that can wait for a site. Each occurs in a third of the runs, because its bugs hide others. */
+    /**
+     * The fault kinds, other than crashes, that can be triggered at a code site. Each kind occurs in only a third of
+     * the runs, because the bugs that it exposes would hide other bugs.
+     */
     private static final List<FaultKind> AIMED =
             List.of(FaultKind.SYNC_FAILURE, FaultKind.WRITE_FAILURE, FaultKind.RESET);
 
@@ -45,7 +48,10 @@ final class ShortPlans {
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")));
     }
 
-    /** Returns crashes and two other kinds of faults at random times, and the faults that wait for sites. */
+    /**
+     * Returns crashes and faults of two other kinds, all at random times, together with the faults that are triggered
+     * at code sites.
+     */
     static List<TimedFault> faults(long seed, EnsembleSettings settings, List<FaultKind> all, SiteAims aims) {
         Draws draws = Draws.of(seed, "zookeeper.short.faults");
         List<FaultKind> timed = new ArrayList<>(List.of(FaultKind.CRASH));
@@ -64,7 +70,10 @@ final class ShortPlans {
         return faults;
     }
 
-    /** @param intervalNanos each kind recurs at a mean interval between this and twice this */
+    /**
+     * @param intervalNanos the mean interval between two faults of one kind lies between this value and twice this
+     *     value
+     */
     private static List<TimedFault> draw(
             long seed, EnsembleSettings settings, List<FaultKind> kinds, long intervalNanos) {
         FaultLimits limits = new FaultLimits(

@@ -11,8 +11,9 @@ import java.util.zip.Adler32;
 
 /**
  * The transactions on a server's disk. A transaction was skipped if it is neither in the log nor in a snapshot taken
- * before the next logged transaction. The server never requests it again. Later snapshots contain it only if the
- * server's memory does; otherwise the server propagates the gap when it becomes the leader.
+ * before the next logged transaction. The server never requests it again. Later snapshots contain the transaction only
+ * if the server has it in memory. If it does not, the server passes the gap on to its followers when it becomes the
+ * leader.
  *
  * @param logged the zxids in all log files
  * @param snapshots the last zxid of each snapshot
@@ -22,7 +23,7 @@ record TransactionLog(NavigableSet<Long> logged, NavigableSet<Long> snapshots) {
     private static final String LOG = "log.";
     private static final String SNAPSHOT = "snapshot.";
 
-    /** The suffix of a snapshot that is renamed once it is complete. */
+    /** The file name suffix of an unfinished snapshot. The file is renamed once the snapshot is complete. */
     private static final String UNFINISHED = ".tmp";
 
     /** The magic number, version and database ID. */

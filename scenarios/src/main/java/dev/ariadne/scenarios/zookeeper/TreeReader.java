@@ -22,7 +22,10 @@ final class TreeReader implements UnaryOperator<List<Object>> {
         return tree;
     }
 
-    /** Returns whether the tree has been unchanged for half a minute, with each read following all earlier writes. */
+    /**
+     * Returns whether the tree has been unchanged for half a minute. Each read in that time reflects all writes before
+     * it.
+     */
     boolean isSettled() {
         return reads * NAP_MILLIS >= SETTLED_MILLIS;
     }

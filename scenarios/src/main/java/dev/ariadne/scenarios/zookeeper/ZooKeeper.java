@@ -40,7 +40,10 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
      */
     private static final long NODE_NANOS = 10_000_000_000L;
 
-    /** ZooKeeper does not sync its first snapshot, so faults wait until XFS, the slower file system, has made it durable. */
+    /**
+     * The initial period without faults. ZooKeeper does not sync its first snapshot, so faults start only after XFS,
+     * the slower file system, has made that snapshot durable.
+     */
     private static final int CALM_MILLIS = 70_000;
 
     private static final long PAUSE_NANOS = 50_000_000;
@@ -51,8 +54,8 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
             Stream.of(FaultKind.values()).filter(kind -> !kind.damages()).toList();
 
     /**
-     * One in this many seeds has failing syncs. A known ZooKeeper bug makes such seeds fail early, so they find nothing
-     * else: after a failed sync, a server continues with transactions that it did not log.
+     * One in this many seeds has failing syncs. A known ZooKeeper bug makes such seeds fail early, so they find no
+     * other bugs. The bug is that a server continues after a failed sync with transactions that it did not log.
      */
     private static final int SYNCS_FAIL_ONE_IN = 4;
 
@@ -117,7 +120,7 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
         return new Plan(NAME, seed, knobs(settings), faults, calls(seed, settings, PAUSE_NANOS, PAUSE_OCTAVES));
     }
 
-    /** A guided search has {@linkplain ShortPlans short runs}. */
+    /** Returns the plan for a run of a guided search, which uses {@linkplain ShortPlans short plans}. */
     @Override
     public Plan plan(Branch branch) {
         long seed = branch.given().seed();
@@ -159,7 +162,10 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")));
     }
 
-    /** The mean pause of each client is {@code pauseNanos} times 2^n, for a random n below {@code octaves}. */
+    /**
+     * Generates the clients' calls. Each client's mean pause is {@code pauseNanos} times 2^n, where n is a random
+     * number below {@code octaves}.
+     */
     private static List<TimedOperation> calls(long seed, EnsembleSettings settings, long pauseNanos, int octaves) {
         Draws shape = Draws.of(seed, "zookeeper.calls");
         int nodes = 1 + shape.nextInt(4);

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of an ensemble. An initial quiet period lets the servers' files become durable, and then clients and faults
- * run. After the faults end, the ensemble must respond and all servers must show the same tree, and again after all
- * servers have been killed. Finally, the clients' history is checked.
+ * run. After the faults end, the ensemble must respond and all servers must show the same tree. Both checks are
+ * repeated after all servers have been killed and restarted. Finally, the clients' history is checked.
  */
 public final class ZooKeeperRun {
     /** The counters of a run. */
@@ -208,7 +208,8 @@ public final class ZooKeeperRun {
     }
 
     /**
-     * Handles a server that fails to start. After the faults have ended, that is a violation unless it is a known one.
+     * Handles a server that fails to start. If the faults have already ended, the failure is reported as a violation,
+     * which ends the run unless it is a known violation.
      */
     private boolean mayBeRenewed(Sim playing, int server, String why) {
         playing.always("Starts", !healed, () -> "zk" + server + " cannot start on a disk that is well: " + why);
@@ -257,8 +258,8 @@ public final class ZooKeeperRun {
     }
 
     /**
-     * Makes every client read every znode. Returns false if a known violation means that responses can no longer be
-     * required.
+     * Makes every client read every znode. Returns false if the ensemble can no longer be expected to respond because a
+     * known violation has occurred.
      */
     private boolean answer(Sim playing, Ensemble ensemble, List<String> nodes) {
         callers.forEach(caller -> caller.probe(nodes));
@@ -272,8 +273,8 @@ public final class ZooKeeperRun {
     }
 
     /**
-     * Checks that no disk lacks a transaction. A gap need not show in the znodes, which later transactions may have
-     * overwritten.
+     * Checks that no disk lacks a transaction. A missing transaction may be invisible in the tree, because later
+     * transactions may have overwritten its znode.
      */
     private void checkLogs(Sim playing, Ensemble ensemble) {
         Set<Long> shown = Objects.requireNonNull(ledger).transactions();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the launcher's build runs for other users and in other locations. Maven and Java are replaced by scripts
- * that print their arguments.
+ * Checks that the program that the launcher has built still runs for another user or from another location. Maven and
+ * Java are replaced by scripts that print their arguments.
  */
 class LauncherTest {
     private static final List<String> MODULES =

@@ -195,7 +195,7 @@ class StoredDataTest {
         assertThat(err.toString()).contains(backup() + " already exists");
     }
 
-    /** Starts the command as the launcher does, piped into a reader that closes early. */
+    /** Starts the command as the launcher does, and pipes its output into a reader that closes the pipe early. */
     @Test
     void closed_pipe_causes_no_stack_trace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "

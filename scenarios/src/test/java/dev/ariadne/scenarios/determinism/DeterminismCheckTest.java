@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 class DeterminismCheckTest {
     private static final Seeds SEEDS = new Seeds(1, 5, false);
 
-    /** Returns deterministic runs, except that one record of seed 3 differs from its second run on. */
+    /**
+     * Returns an environment whose runs are deterministic, except that one record differs in every second run of seed
+     * 3.
+     */
     private static CurrentJvm leakingAt(long record) {
         AtomicInteger runsOfThree = new AtomicInteger();
         return new CurrentJvm((seed, trace) -> {

@@ -33,7 +33,10 @@ class DocumentedBlocksTest {
     private static final String HEADING = "\n## ";
     private static final String NOT_RUN = "not run";
 
-    /** Diagrams, output that differs in every real run, and commands that were run manually to record their output. */
+    /**
+     * The reasons why no test runs a block: it is a diagram, its output differs in every real run, or its commands were
+     * run manually to record their output.
+     */
     private static final List<String> BY_HAND = List.of("drawing", "example", "by hand");
 
     /** Maps the name of each test class to its source file. */

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Checks that the program accepts every command in the docs, and runs all except those listed here. */
+/**
+ * Checks that the program accepts every command in the docs, and runs each command unless this class lists it as an
+ * exception.
+ */
 class DocumentedCommandsTest {
     /** Matches a command up to a shell operator or a comment. */
     private static final Pattern COMMAND = Pattern.compile("\\./ariadne ([a-z][^`\\n|>#;]*)");

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the messages that {@code docs/troubleshooting.md} quotes still occur in the sources. */
+/** Checks that every message quoted in {@code docs/troubleshooting.md} still occurs in the sources. */
 class TroubleshootingPageTest {
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]*) \\|");
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");

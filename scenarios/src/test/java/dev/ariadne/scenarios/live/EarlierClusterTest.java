@@ -71,7 +71,10 @@ class EarlierClusterTest {
         sim.always("answers", sim.runUntil(() -> isDone, PATIENCE), () -> "clients wait for longer than " + PATIENCE);
     }
 
-    /** Writes several keys. For the earlier cluster, continues until all of its nodes know each other. */
+    /**
+     * Writes several keys. When writing to the earlier cluster, keeps writing until all of that cluster's nodes know
+     * each other.
+     */
     private void put(List<String> accepted, String what) throws InterruptedException {
         for (int i = 0, known = 0; known < 5; i++) {
             Thread.sleep(ThreadLocalRandom.current().nextInt(300));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FailurePageTest {
     private static final List<Integer> WIDTHS = List.of(390, 1280, 2560);
 
-    /** Redraws the chart, and counts the pairs of texts whose measured rectangles intersect. */
+    /** Redraws the chart, and counts the pairs of texts whose bounding boxes overlap. */
     private static final String OVERLAPS = """
             (() => {
               const pen = charts[0].canvas.getContext('2d'), texts = [];

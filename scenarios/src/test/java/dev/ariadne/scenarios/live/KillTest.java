@@ -31,7 +31,10 @@ class KillTest {
     private static final int CLIENTS = 12;
     private static final int MORE = 100;
 
-    /** Long enough to distinguish a hang from a slow start: next to 15 busy processes, three JVMs need 9 s to start. */
+    /**
+     * This deadline is long enough to distinguish a hang from a slow start. Three JVMs need 9 s to start while 15 other
+     * processes are busy.
+     */
     private static final long DEADLINE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final long STEP_BUDGET = 5_000_000;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeClockTest {
-    /** Starts a node whose ticks last for weeks on an undistorted clock. */
+    /** Starts a node whose ticks each last for weeks unless its clock is sped up. */
     public static final class Sluggish {
         private Sluggish() {}
 

@@ -52,7 +52,10 @@ class RaftexampleTest {
     /** The number of lines of Java that {@code docs/security.md} reuses from {@code docs/http.md}. */
     private static final int LINES_TAKEN_OVER = 2;
 
-    /** A line that begins with {@code $} or {@code #} and the output below it, or {@link #JAVA} and a code block. */
+    /**
+     * One step of a page. It is either a line that begins with {@code $} or {@code #} together with the output below
+     * that line, or {@link #JAVA} together with a code block.
+     */
     private record Step(String line, List<String> output) {}
 
     @TempDir
@@ -148,7 +151,10 @@ class RaftexampleTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Replaces the page's ports with free ones. They may be in use, for example by a concurrent run of this test. */
+    /**
+     * Replaces the page's ports with free ones. The page's own ports may be in use, for example by a concurrent run of
+     * this test.
+     */
     private static String withOtherPorts(String page) throws IOException {
         Map<String, String> others = new TreeMap<>();
         int candidate = ThreadLocalRandom.current().nextInt(12_000, 31_000);

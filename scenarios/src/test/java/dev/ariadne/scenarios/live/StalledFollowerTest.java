@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A busy leader sends entries to one follower only at intervals. Clients must not wait when the other follower stalls.
+ * A busy leader sends entries to one of its two followers immediately, and to the other follower in periodic batches.
+ * This test checks that clients do not have to wait when the first follower stalls.
  */
 @Tag("live")
 class StalledFollowerTest {

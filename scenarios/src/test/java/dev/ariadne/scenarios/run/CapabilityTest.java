@@ -92,8 +92,8 @@ class CapabilityTest {
     }
 
     /**
-     * Returns whether the trace has a record of the given kind for a message from a faulty node to a node of the healed
-     * quorum.
+     * Returns whether the trace records a message that a faulty node sent to a node of the healed quorum. Only records
+     * of the given kind count.
      */
     private static boolean speaksOutside(List<String> story, String kind) {
         String core = story.get(0).substring(story.get(0).indexOf('['));

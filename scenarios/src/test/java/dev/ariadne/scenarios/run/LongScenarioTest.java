@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Continues where {@link ScenarioTest} stops, and checks that the seeds reach the situations that they are meant to test. */
+/**
+ * Runs the seeds that follow those of {@link ScenarioTest}, and checks that the seeds reach the situations that they
+ * are meant to test.
+ */
 @Tag("live")
 class LongScenarioTest {
     /** Events that must occur at least once in 200 seeds of the swarm. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lists under optimistic concurrency control. {@code read NUMBER} returns all lists and remembers them as the
- * transaction's snapshot. {@code commit NUMBER KEY ELEMENT} appends unless the target list has changed since the
+ * A store of lists that uses optimistic concurrency control. {@code read NUMBER} returns all lists and remembers them
+ * as the transaction's snapshot. {@code commit NUMBER KEY ELEMENT} appends unless the target list has changed since the
  * snapshot. If reads are checked, all other lists must be unchanged too.
  */
 final class SnapshotStore implements Booted {

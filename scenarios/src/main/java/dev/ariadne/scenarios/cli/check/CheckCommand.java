@@ -61,8 +61,8 @@ import picocli.CommandLine.Spec;
         })
 public class CheckCommand implements Callable<Integer> {
     /**
-     * The default budget is the larger of a base amount and an amount per operation. Indeterminate operations can take
-     * dozens of steps.
+     * The minimum of the default step budget. Longer histories get a budget in proportion to their number of
+     * operations, because one indeterminate operation can take dozens of steps.
      */
     private static final long STEPS_MIN = 2_000_000;
 
@@ -74,7 +74,8 @@ public class CheckCommand implements Callable<Integer> {
     private static final Symbol UNKNOWN = new Symbol("unknown");
 
     /**
-     * The results of a check, in ascending order of severity. With several files, the most severe one is the exit code.
+     * The results of a check, in ascending order of severity. If several files are checked, the most severe result
+     * determines the exit code.
      */
     private enum End {
         LINEARIZABLE(0),
@@ -286,7 +287,8 @@ public class CheckCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the search limits. They request a valid order only for HTML and JSON reports, because only those show it.
+     * Returns the search limits. The limits ask the engine for a linearization only if an HTML or JSON report is
+     * requested, because no other output shows one.
      */
     private Limits limits(List<Partition> partitions) {
         int longest = partitions.stream()
@@ -411,7 +413,10 @@ public class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the engines. If there are several, one that does not support the history is reported and skipped. */
+    /**
+     * Runs the engines. If several engines are selected, any engine that does not support the history is reported and
+     * skipped.
+     */
     private EngineVerdicts verdicts(List<Partition> partitions, Map<String, Engine> engines, CheckProgress progress) {
         LinearizabilityChecker.refuseMalformed(partitions);
         Limits limits = limits(partitions);
@@ -483,7 +488,7 @@ public class CheckCommand implements Callable<Integer> {
         return (Models.swaps(modelName) ? swap : "") + (Models.readsNil(modelName) ? nil : "");
     }
 
-    /** Describes the completion at an event. */
+    /** Describes the operation that completes at the given event. */
     private static String completion(History history, int event) {
         for (Operation operation : history.operations()) {
             Moment completed = operation.completed();

@@ -43,7 +43,7 @@ public final class CheckEngines {
         }
     }
 
-    /** Returns the named engine, or every engine except {@code auto} for the name {@code all}. */
+    /** Returns the engine with the given name. For the name {@code all}, returns every engine except {@code auto}. */
     public static Map<String, Engine> named(String name) {
         Map<String, Engine> engines = new LinkedHashMap<>();
         TABLE.forEach((each, engine) -> {

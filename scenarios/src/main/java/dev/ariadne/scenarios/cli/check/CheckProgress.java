@@ -45,7 +45,10 @@ final class CheckProgress implements AutoCloseable {
         teller.start();
     }
 
-    /** Wraps an engine so that its calls are counted, out of {@code total}, under the given name. */
+    /**
+     * Wraps an engine so that the progress line shows the given name and how many of the {@code total} calls have been
+     * made.
+     */
     Engine counted(String name, Engine engine, int total) {
         judged.set(0);
         partitions = total;

@@ -24,7 +24,9 @@ final class EngineVerdicts {
         return byEngine;
     }
 
-    /** Returns the first definite verdict, or else the first one. There must be at least one verdict. */
+    /**
+     * Returns the first definite verdict, or the first verdict if none is definite. There must be at least one verdict.
+     */
     Verdict verdict() {
         return byEngine.values().stream()
                 .filter(verdict -> verdict.answer() != Answer.UNKNOWN)
@@ -33,8 +35,8 @@ final class EngineVerdicts {
     }
 
     /**
-     * Describes the first disagreement between two engines, or returns null. An engine that gave up disagrees only if
-     * it had already passed the event at which another engine found a violation.
+     * Describes the first disagreement between two engines, or returns null. An engine that gave up counts as
+     * disagreeing only if it had already passed the event at which another engine found a violation.
      */
     @Nullable
     String disagreement() {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks registers for a consistency level weaker than linearizability. Sequential consistency requires one order of
  * all operations that respects each client's order. Causal consistency requires that each client sees its own earlier
- * reads and writes, and everything on which they depend. Both are isolation levels of single-step transactions.
+ * reads and writes, and everything on which they depend. Both levels are checked as isolation levels, with each
+ * operation as a transaction of one step.
  *
  * @param initial the initial value of each register
  * @param nilIsRead whether a read that returned nil found the register empty

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of {@code ariadne check} that handles histories of transactions. */
 final class TransactionCheck {
-    /** The models that are checked by dependencies or by a workload's invariant, and not for linearizability. */
+    /**
+     * The models that are not checked for linearizability. Their histories are checked by analysing dependencies, or
+     * against a workload's invariant.
+     */
     static final List<String> NAMES = Stream.concat(
                     Stream.of(ObjectKind.values()).map(ObjectKind::title), Workloads.NAMES.stream())
             .toList();

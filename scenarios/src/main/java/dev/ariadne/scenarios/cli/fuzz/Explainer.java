@@ -43,12 +43,15 @@ final class Explainer {
     private static final int KINDS_MAX = 3;
 
     /**
-     * Shrinking may delay the failure. A shrunk plan may fail later than the original by half of the original time plus
-     * this many nanoseconds.
+     * Limits how much shrinking may delay a failure. If the original plan fails at time t, a shrunk plan must fail by
+     * 1.5 t plus this many nanoseconds.
      */
     private static final long LATER_NANOS = 1_000_000_000L;
 
-    /** If more faults than this remain, the report does not say what happens without each of them. */
+    /**
+     * If more than this many faults remain after shrinking, the report does not describe what happens when each of them
+     * is removed.
+     */
     private static final int FAULTS_MAX = 8;
 
     /**
@@ -58,8 +61,8 @@ final class Explainer {
     private static final Duration AFTERWARDS = Duration.ofSeconds(10);
 
     /**
-     * Settings with which our store needs few operations to produce snapshots, snapshot transfers and new segments.
-     * With the defaults, a failure that needs a snapshot needs sixty operations.
+     * Settings that make our store take snapshots, transfer snapshots and start new segments after only a few
+     * operations. With the default settings, a failure that involves a snapshot takes sixty operations.
      */
     private static final List<Map.Entry<Knob, String>> TIGHT = List.of(
             Map.entry(Knob.SNAPSHOT_ENTRIES, "5"),
@@ -100,7 +103,10 @@ final class Explainer {
         }
     }
 
-    /** Returns the plan up to its violation, with the {@link #TIGHT} settings if it still fails with them. */
+    /**
+     * Truncates the plan at the time of its violation. Also applies the {@link #TIGHT} settings, if the plan still
+     * fails with them.
+     */
     private static Plan firstCut(Plan whole, Violation violation, Predicate<Plan> fails) {
         Plan early = PlanShrinker.upTo(whole, violation.at());
         return Stream.of(tightened(early, TIGHT), tightened(early, TIGHT.subList(0, 1)), early)
@@ -163,9 +169,10 @@ final class Explainer {
     }
 
     /**
-     * Removes unnecessary faults that shrinking had no time for, if few faults remain.
+     * Removes unnecessary faults that remain because shrinking ran out of time. Does nothing if more than
+     * {@link #FAULTS_MAX} faults remain.
      *
-     * @param otherwise receives the failure that occurs instead without each fault
+     * @param otherwise receives, for each fault, the different failure that occurs if that fault is removed
      */
     private static Plan withNeededFaults(
             Plan plan, Violation violation, Map<TimedFault, Violation> otherwise, BooleanSupplier isOver) {
@@ -188,7 +195,7 @@ final class Explainer {
         return plan;
     }
 
-    /** Saves the plan of a guided run in the given folder, or else with the other failures. */
+    /** Saves the plan of a guided run in the given folder, or next to the other failing plans if the folder is null. */
     static Path saveWhole(Plan plan, @Nullable Path folder) {
         try {
             return save(plan, folder == null ? folder() : folder, suffix(plan));
@@ -197,7 +204,7 @@ final class Explainer {
         }
     }
 
-    /** Tells apart the plans that a guided search has derived from one seed. */
+    /** Returns a file name suffix that distinguishes the plans that a guided search has derived from the same seed. */
     private static String suffix(Plan plan) {
         return "-" + HexFormat.of().toHexDigits(PlanText.write(plan).hashCode());
     }

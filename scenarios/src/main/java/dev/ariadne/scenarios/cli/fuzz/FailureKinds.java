@@ -27,7 +27,7 @@ final class FailureKinds {
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final Pattern DIGIT = Pattern.compile(".*\\d.*");
 
-    /** The fraction of their words that two messages of the same kind must share. */
+    /** Two messages are of the same kind if they share at least this fraction of their words. */
     private static final double ALIKE = 0.6;
 
     private static final int TEXT_SHOWN = 240;
@@ -39,7 +39,10 @@ final class FailureKinds {
     static final class Kind {
         private final TreeSet<Long> seeds = new TreeSet<>();
 
-        /** The file of the first plan, if the failures are those of a guided search, which seeds do not identify. */
+        /**
+         * The file that holds the first failing plan. Only a guided search sets it, because a seed does not identify a
+         * guided run.
+         */
         private final @Nullable Path file;
 
         private Plan plan;
@@ -103,7 +106,7 @@ final class FailureKinds {
         return add(plan, violation, null);
     }
 
-    /** @param file has the plan of a guided run, or is null for an ordinary seed */
+    /** @param file the file with the plan of a guided run, or null for an ordinary seed */
     int add(Plan plan, Violation violation, @Nullable Path file) {
         Kind kind = kinds.stream()
                 .filter(one -> areAlike(one.violation, violation))

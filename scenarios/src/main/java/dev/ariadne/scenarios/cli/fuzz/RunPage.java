@@ -54,7 +54,7 @@ final class RunPage {
         }
     }
 
-    /** Also renders the run without the given fault, counted from 1, for comparison. */
+    /** For comparison, also renders a run of the same plan without the given fault. Faults are numbered from 1. */
     void besideWithout(int fault) {
         List<TimedFault> fewer = new ArrayList<>(report.plan().faults());
         Arguments.require(

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The combined results of many runs of a scenario, including whether the runs exercised anything. */
+/**
+ * The combined results of many runs of a scenario, including counters that show whether the runs did any useful work.
+ */
 final class ScenarioStatistics {
     private final PlanSource scenario;
     private final Counts counts = new Counts();

@@ -75,7 +75,7 @@ record ShardResult(
         return shard.share(seeds()) - runs;
     }
 
-    /** Writes the file atomically, so that a killed shard is missing rather than incomplete. */
+    /** Writes the file atomically, so that a shard that is killed leaves no partial file. */
     Path write(Path folder) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(HEAD);

@@ -21,7 +21,10 @@ public final class Arguments {
         }
     }
 
-    /** Returns the requested shard, or else the one that the job scheduler's environment selects. */
+    /**
+     * Returns the requested shard. If none is requested, returns the shard that the job scheduler's environment
+     * variables select.
+     */
     public static Shard shard(@Nullable String requested) {
         try {
             return requested == null ? Shard.of(System.getenv()) : Shard.parse(requested);

@@ -46,7 +46,9 @@ public final class ScenarioChoice {
         return scenario;
     }
 
-    /** Finds a scenario without downloading anything, for reports about runs that happened elsewhere. */
+    /**
+     * Finds a scenario without downloading its libraries. That is enough for reporting on runs that happened elsewhere.
+     */
     public static PlanSource named(String words) {
         return scenario(words.split(" ", 2)[0], null, List.of());
     }

@@ -39,7 +39,7 @@ class GuidedFuzzTest {
         while (before.get(common).equals(after.get(common))) {
             common++;
         }
-        // The lines of a job that began before the reseed appear when the job ends.
+        // A job that began before the reseed writes its trace lines only when it ends.
         assertThat(Double.parseDouble(after.get(common).split(" ", 2)[0])).isBetween(2_990.0, 3_100.0);
     }
 
