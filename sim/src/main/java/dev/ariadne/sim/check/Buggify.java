@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a named point in the code under test takes a rare but legal path, such as sending less data or giving up early. Each
- * run enables a random subset of the points in each process, and an enabled (live) point fires at random. A run therefore exercises a few
- * rare paths often.
+ * run enables a random subset of the points in each process, and an enabled (live) point fires at random calls. A run therefore exercises
+ * a few rare paths often.
  */
 public final class Buggify {
     private static final double LIVE = 0.25;
@@ -78,7 +78,7 @@ public final class Buggify {
         stoppedAt = Math.min(stoppedAt, at);
     }
 
-    /** Returns how often each point fired, which is zero for a point that was called but never fired. */
+    /** Returns how often each point fired. The count is zero for a point that was called but never fired. */
     public SortedMap<String, Long> fired() {
         return fired.byName();
     }

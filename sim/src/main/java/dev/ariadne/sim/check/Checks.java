@@ -19,7 +19,7 @@ public final class Checks {
     private final Consumer<String> onSometimes;
     private final NameCounts reached = new NameCounts();
 
-    /** Texts that identify the violations to ignore. */
+    /** The texts that identify the violations to ignore. */
     private final List<String> known = new ArrayList<>();
 
     /** The number of ignored violations for each text. */
@@ -46,7 +46,7 @@ public final class Checks {
         }
     }
 
-    /** Checks a condition that must be true at every call. The first false condition is the violation of the run. */
+    /** Checks a condition that must be true at every call. The first condition that is false becomes the run's violation. */
     public void always(String name, boolean condition, Supplier<String> detail) {
         reached.count(name, true);
         if (!condition) {
@@ -92,7 +92,10 @@ public final class Checks {
         return violation;
     }
 
-    /** Returns the exception that caused the violation or has its stack, or null if there is no violation. */
+    /**
+     * Returns the exception that caused the violation, or an exception that carries the violation's stack trace.
+     * Returns null if there is no violation.
+     */
     public @Nullable Throwable where() {
         return where;
     }

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts how often each named check or buggify point was reached, and also lists those that never were. Counting must
- * be cheap, because it can happen after every event.
+ * Counts how often each named check or buggify point was reached, and also lists the names that were never reached.
+ * Counting must be cheap, because it can happen after every event.
  */
 final class NameCounts {
     private final Map<String, long[]> times = new LinkedHashMap<>();

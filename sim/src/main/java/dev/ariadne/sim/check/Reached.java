@@ -14,7 +14,7 @@ public final class Reached {
     private final TreeMap<String, Long> runsByName = new TreeMap<>();
     private long runs;
 
-    /** Adds a run, given how often it reached each name. */
+    /** Adds one run. The map says how often the run reached each name. */
     public void add(Map<String, Long> times) {
         runs++;
         times.forEach((name, count) -> runsByName.merge(name, count > 0 ? 1L : 0L, Long::sum));
@@ -31,7 +31,7 @@ public final class Reached {
         return runs;
     }
 
-    /** Returns the number of runs that reached each name, which is zero for a known name that no run reached. */
+    /** Returns the number of runs that reached each name. The number is zero for a known name that no run reached. */
     public SortedMap<String, Long> runsByName() {
         return Collections.unmodifiableSortedMap(runsByName);
     }

@@ -19,7 +19,7 @@ public record Attributes(Kind kind, long id, long size, int links, Stamps stamps
     }
 
     /**
-     * Times and permissions, which the disk stores for its callers. Reading a file does not change them.
+     * The times and permissions of a file, which the disk stores for its callers. Reading a file does not change them.
      *
      * @param permissions the lower twelve bits of a mode
      */

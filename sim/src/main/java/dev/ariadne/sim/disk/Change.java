@@ -17,7 +17,7 @@ abstract class Change {
     /** The time of the decision: the end of a successful sync, or the start of a failed one. */
     private long decidedAt = NEVER;
 
-    /** Whether that sync failed. */
+    /** Whether the sync that decided this change failed. */
     private boolean doomed;
 
     Change(long start, long end) {
@@ -50,16 +50,14 @@ abstract class Change {
         }
     }
 
-    /**
-     * Makes the change durable without a sync, if no sync has covered it and its write-back is due by the given time.
-     */
+    /** Makes the change durable without a sync, if no sync has covered it and its write-back is due at or before the given time. */
     final void writeBack(DiskRules rules, long now) {
         if (isUndecided() && rules.writtenBackAt(end) <= now) {
             decidedAt = rules.writtenBackAt(end);
         }
     }
 
-    /** Forgets the sync that covered this change, if that sync came after a crash at the given time. */
+    /** Forgets the sync that covered this change if that sync came after the given time, which is the time of a crash. */
     final void undecideAfter(long time) {
         if (decidedAt > time) {
             decidedAt = NEVER;
@@ -74,7 +72,7 @@ abstract class Change {
         return copy;
     }
 
-    /** New contents of a range, or a new length, or both. */
+    /** A change to a file: new contents for a range of bytes, a new length, or both. */
     static final class OfFile extends Change {
         final long offset;
         final long length;
@@ -92,8 +90,8 @@ abstract class Change {
         final boolean setsSize;
 
         /**
-         * Whether the change consists of writes to a memory mapping. Those are in the page cache before the simulated
-         * disk notices them.
+         * Whether the change consists of writes to a memory mapping. Such writes are in the page cache before the
+         * simulated disk notices them.
          */
         boolean isStore;
 
@@ -140,7 +138,7 @@ abstract class Change {
             return offset / SimFile.SECTOR;
         }
 
-        /** Returns the sector after the last affected one. */
+        /** Returns the number of the first sector after the sectors that this change affects. */
         long sectorLimit() {
             return length == 0 ? firstSector() : (offset + length - 1) / SimFile.SECTOR + 1;
         }

@@ -10,10 +10,10 @@ import java.util.function.LongConsumer;
  * Tracks the corrupted bytes of a file, their original values, and the corruption that running code does not see yet.
  */
 final class DamageLedger {
-    /** The original values of the corrupted bytes, by position. It covers only data that is already durable. */
+    /** The original values of the corrupted bytes, by position. The map covers only data that is already durable. */
     private final TreeMap<Long, Byte> truth = new TreeMap<>();
 
-    /** The corruption that running code cannot see yet, in order of time. */
+    /** The corruptions that running code cannot see yet, in chronological order. */
     private final List<Unseen> unseen = new ArrayList<>();
 
     private record Unseen(long time, long position, byte becomes) {}
@@ -55,8 +55,8 @@ final class DamageLedger {
     }
 
     /**
-     * Makes the corruption up to a time visible, except where a newer write covers it. Returns the time of the first
-     * corruption that is still invisible.
+     * Makes all corruption that occurred up to the given time visible, except in bytes that a newer write covers.
+     * Returns the time of the first corruption that is still invisible.
      */
     long show(long time, SparseBytes visible, long size, List<Change.OfFile> changes, LongConsumer shown) {
         while (!unseen.isEmpty() && unseen.get(0).time <= time) {
@@ -70,7 +70,7 @@ final class DamageLedger {
         return unseen.isEmpty() ? Long.MAX_VALUE : unseen.get(0).time;
     }
 
-    /** Copies the corrupted bytes from one image of the medium to the next, and forgets those that were overwritten or cut off. */
+    /** Copies the corrupted bytes from one image of the medium to the next, and forgets the corrupted bytes that were overwritten or truncated. */
     void carryOver(SparseBytes from, SparseBytes to, long size) {
         for (long position : List.copyOf(truth.keySet())) {
             if (position < size && truth.getOrDefault(position, (byte) 0) == to.at(position)) {

@@ -2,7 +2,7 @@ package dev.ariadne.sim.disk;
 
 import dev.ariadne.sim.Internal;
 
-/** Is notified of changes in one directory, like an inotify watch. */
+/** A listener for changes in one directory, like an inotify watch. */
 @Internal
 public interface DirectoryListener {
     void created(String name);

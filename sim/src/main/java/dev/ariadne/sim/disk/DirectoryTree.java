@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the entries of all directories of a disk. It keeps the entries that survive any crash, the operations since
- * then, and the resulting entries that running code sees. The operations form one sequence, as in a file system's
- * journal, so a rename between directories is atomic.
+ * Holds the entries of all directories of a disk. It keeps three things: the entries that survive any crash, the later
+ * operations that a crash could still undo, and the entries that running code sees as a result of those operations. The
+ * operations form one sequence, as in a file system's journal, so a rename between directories is atomic.
  */
 final class DirectoryTree {
-    /** The root's ID, which is lower than that of every created node. */
+    /** The ID of the root directory, which is lower than the ID of any created node. */
     private static final long ROOT = -1;
 
     final Folder root;
@@ -56,7 +56,7 @@ final class DirectoryTree {
         return copy;
     }
 
-    @SuppressWarnings("unchecked") // a copy is of the same class
+    @SuppressWarnings("unchecked") // the cast is safe because a copy has the same class as its original
     private static <N extends Node> N copyOf(N node, Map<Long, Node> copies) {
         return (N) copies.getOrDefault(node.id, node);
     }
@@ -122,8 +122,8 @@ final class DirectoryTree {
     }
 
     /**
-     * Returns either the files that programs see or those that survive any crash, by path. The paths have no leading
-     * slash.
+     * Returns a map from paths to files: the files that survive any crash if {@code certain} is set, and otherwise the
+     * files that programs see. The paths have no leading slash.
      */
     Map<String, SimFile> byPath(boolean certain) {
         TreeMap<String, SimFile> files = new TreeMap<>();
@@ -200,8 +200,8 @@ final class DirectoryTree {
     }
 
     /**
-     * Syncs the pending directory operations, up to the last one that concerns the node or had finished by {@code
-     * until}. Returns whether there were any.
+     * Syncs the pending directory operations, in order, up to the last operation that either concerns the given node or
+     * had finished by {@code until}. Returns whether it synced any operation.
      */
     boolean sync(Node node, long until, long at, boolean held) {
         int limit = changes.size();
@@ -249,13 +249,13 @@ final class DirectoryTree {
         changes.forEach(change -> apply(change, false));
     }
 
-    /** Applies a power loss, after {@link #undoAfter}: a prefix of the operations survives. */
+    /** Applies a power loss in which a prefix of the directory operations survives. Call {@link #undoAfter} first. */
     void losePower(long time, Survival survival) {
         survival.next();
         keep(survival.prefix(durableChanges(time), changes.size()));
     }
 
-    /** Applies a power loss, after {@link #undoAfter}: only the committed operations survive. */
+    /** Applies a power loss in which only the operations that the journal committed survive. Call {@link #undoAfter} first. */
     void replayJournal(long time, Survival survival) {
         int committed = durableChanges(time);
         survival.lose(changes.size() - committed);
@@ -285,8 +285,8 @@ final class DirectoryTree {
     }
 
     /**
-     * Returns the number of operations up to the last one that a sync made durable. This includes earlier operations
-     * whose sync failed.
+     * Counts the operations from the oldest up to the last one that a sync made durable. The count includes earlier
+     * operations whose sync failed.
      */
     private int durableChanges(long time) {
         int durable = changes.size();

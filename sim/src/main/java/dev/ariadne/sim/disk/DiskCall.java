@@ -1,6 +1,6 @@
 package dev.ariadne.sim.disk;
 
-/** Kinds of disk calls, for timing and faults. */
+/** The kinds of disk calls. The kind determines a call's duration and the faults that can affect it. */
 public enum DiskCall {
     READ,
     /** Changes the contents or the length of a file. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The state that all calls of a disk share. It records their effects, passes them to the disk model, and applies crashes. */
+/** The state that all calls of a disk share. This class records the effects of the calls, passes them to the disk model, and applies crashes. */
 final class DiskCalls {
     final World world;
 
@@ -34,7 +34,7 @@ final class DiskCalls {
     /** Decides what survives a power loss; null for the strict model. */
     private @Nullable LinuxFileSystem linux;
 
-    /** Returns the time of day in milliseconds; null if file times are not needed. */
+    /** Supplies the time of day in milliseconds. It is null if file times are not needed. */
     @Nullable
     LongSupplier timeOfDay;
 
@@ -42,8 +42,8 @@ final class DiskCalls {
     private final TreeMap<Long, SimFile> unsettled = new TreeMap<>();
 
     /**
-     * The members of {@link #unsettled} that have been synced. They are tracked separately, because a program may
-     * delete many other files without syncing them.
+     * The members of {@link #unsettled} that have been synced. They are tracked separately, because {@link #unsettled}
+     * can also hold many files that the program deleted without syncing them.
      */
     private final TreeMap<Long, SimFile> decided = new TreeMap<>();
 
@@ -59,10 +59,10 @@ final class DiskCalls {
     /** Counts the crashes, write-backs and syncs that have changed the durable state. */
     private long settledVersion;
 
-    /** Nothing is written back without a sync before this time. */
+    /** The earliest time at which any change can be written back without a sync. */
     private long nextWriteBack;
 
-    /** The time of the first corruption that programs do not see yet. A job sees only corruption from before its start. */
+    /** The time of the first corruption that programs do not see yet. A job sees only the corruption that occurred before the job started. */
     private long unseenSince = Long.MAX_VALUE;
 
     DiskCalls(World world, long diskId, DiskClock clock) {
@@ -195,7 +195,7 @@ final class DiskCalls {
         }
     }
 
-    /** Closes a file that the given incarnation opened. This takes no simulated time. */
+    /** Closes a file that was opened by the given incarnation of the process. This takes no simulated time. */
     void closed(SimFile file, int opened) {
         if (linux != null && opened == incarnation) {
             linux.closed(clock.earliest(), file.id);
@@ -230,8 +230,8 @@ final class DiskCalls {
     }
 
     /**
-     * Turns the program's writes to the memory-mapped pages of a range into unsynced file writes. This takes no
-     * simulated time.
+     * Collects the data that the program has written to memory-mapped pages in the given range, and records it as
+     * unsynced file writes. This takes no simulated time.
      */
     void collect(SimFile file, long from, long to) {
         if (file.collect(from, to, clock.earliest())) {
@@ -276,7 +276,7 @@ final class DiskCalls {
         synced(decidedAny, end, fails, name);
     }
 
-    /** Syncs the names of a directory. */
+    /** Syncs the entries of a directory. */
     void sync(Folder folder, String name, String toldAs) throws IOException {
         long start = begin("sync-dir", name);
         long end = clock.end(DiskCall.SYNC, start, 0);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines when the calls of a disk begin and end, and which faults affect them. While no process is attached, calls
- * take no time and no fault affects them.
+ * take no time and never meet a fault.
  */
 final class DiskClock {
     private final World world;
@@ -24,7 +24,7 @@ final class DiskClock {
 
     private Draws latency;
 
-    /** The end time of the last call. On a shared disk, this ignores calls that do not block other callers. */
+    /** The end time of the last call. On a shared disk, only calls that block other callers update this time. */
     private long lastEnd;
 
     /** The end of the last sync on a shared disk. Syncs complete in order. */
@@ -42,7 +42,7 @@ final class DiskClock {
         this.latency = latency;
     }
 
-    /** Returns a clock at the same time whose calls take no time. */
+    /** Returns a new clock that shows the same time, and under which calls take no simulated time. */
     DiskClock stopped(DiskFaults other) {
         DiskClock copy = new DiskClock(world, timing, other, latency);
         copy.lastEnd = lastEnd;
@@ -58,7 +58,7 @@ final class DiskClock {
         cursor = null;
     }
 
-    /** Detaches the job's clock temporarily. Calls take no simulated time until it is restored. */
+    /** Detaches the job's clock temporarily. Calls take no simulated time until that clock is restored. */
     @Nullable
     Cursor takeCursor() {
         Cursor taken = cursor;
@@ -150,7 +150,7 @@ final class DiskClock {
         return running == null || faults.isQuiet(start) ? null : faults.find(kind, call, start, running.begun());
     }
 
-    /** Returns the free space in bytes, given the space in use. */
+    /** Returns the free space in bytes. The {@code used} supplier provides the number of bytes in use. */
     long room(long start, LongSupplier used) {
         Cursor running = cursor;
         if (running == null || faults.isQuiet(start) || !faults.limitsRoom(start, running.begun())) {
@@ -168,7 +168,7 @@ final class DiskClock {
         return new DiskFullException(name);
     }
 
-    /** Returns the earliest time that a new change may have. */
+    /** Returns the earliest timestamp that a new change may have. */
     long earliest() {
         return Math.max(lastEnd, world.now());
     }

@@ -9,18 +9,18 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults of a disk's calls. They are declared in advance and looked up by each call's start time, because the
- * calling code may really run before the world's clock reaches that time.
+ * The faults that affect a disk's calls. Faults are declared in advance, and each call looks them up by its simulated
+ * start time. This is necessary because the calling code may execute before the world's clock reaches that time.
  */
 public final class DiskFaults {
-    /** Later than any run, but far from overflowing. */
+    /** A time that is later than the end of any run, but small enough that arithmetic on it does not overflow. */
     private static final long FOREVER = 1L << 60;
 
     private final World world;
     private final List<FaultWindow> windows = new ArrayList<>();
     private final List<Aim> aims = new ArrayList<>();
 
-    /** The number of calls so far, by the ordinal of their kind. */
+    /** The number of calls of each kind so far, indexed by the ordinal of the kind. */
     private final long[] calls = new long[DiskCall.values().length];
 
     /** An interval in which no fault window is open, so calls within it need no lookup. */
@@ -91,15 +91,15 @@ public final class DiskFaults {
 
     /**
      * Sets a trigger on the {@code count}-th call of a kind (of any kind if null) that starts at or after {@code from}.
-     * {@code at} receives the instant {@code perMille} thousandths into the call, which is after its end for values
-     * above 1000. An earlier crash cancels the trigger.
+     * The callback {@code at} receives the time that lies {@code perMille} thousandths of the call's duration after its
+     * start. For values above 1000, that time is after the end of the call. An earlier crash cancels the trigger.
      */
     public void aim(@Nullable DiskCall call, long from, int count, int perMille, LongConsumer at) {
         checkArgument(count >= 1 && perMille >= 0, "no call is number %s, at %s thousandths", count, perMille);
         aims.add(new Aim(call, from, count, perMille, at));
     }
 
-    /** Returns how many calls of a kind the disk has had, as {@link #aim} counts them. */
+    /** Returns the number of calls of the given kind so far, counted in the same way as for {@link #aim}. */
     @SuppressWarnings("EnumOrdinal")
     public long calls(DiskCall call) {
         return calls[call.ordinal()];
@@ -189,7 +189,7 @@ public final class DiskFaults {
         return room;
     }
 
-    /** Returns whether free space may be limited for a call. Only then is the used space worth computing. */
+    /** Returns whether free space may be limited for a call. If not, the caller need not compute the used space. */
     boolean limitsRoom(long start, long begun) {
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
@@ -222,7 +222,8 @@ public final class DiskFaults {
     }
 
     /**
-     * Handles a crash: restores the faults that later calls consumed, and cancels the triggers for this incarnation.
+     * Handles a crash: restores the faults that were consumed by calls after the time of the crash, and cancels the
+     * triggers for this incarnation.
      */
     void crashedAt(long time) {
         windows.forEach(window -> window.undoFrom(time));

@@ -80,19 +80,19 @@ public final class DiskFile implements Closeable {
     }
 
     /**
-     * Makes a file's contents and length durable, or a directory's entries. After a failure, it is undetermined which
-     * writes since the last sync are durable.
+     * Makes the contents and length of a file, or the entries of a directory, durable. After a failure, it is
+     * undetermined which writes since the last sync are durable.
      */
     public void sync() throws IOException {
         sync(0, Long.MAX_VALUE, false);
     }
 
-    /** Syncs as {@code fdatasync} does: on ext4 and XFS, the journal commits only if the data cannot be found otherwise. */
+    /** Syncs as {@code fdatasync} does. On ext4 and XFS, the journal commits only if recovery needs the changed metadata to find the data. */
     public void syncData() throws IOException {
         sync(0, Long.MAX_VALUE, true);
     }
 
-    /** Syncs like {@link #syncData()}, but leaves out the stores to mapped pages outside a range. */
+    /** Syncs like {@link #syncData()}, but ignores writes to memory-mapped pages outside the given range. */
     public void sync(long from, long to) throws IOException {
         sync(from, to, true);
     }
@@ -107,20 +107,20 @@ public final class DiskFile implements Closeable {
         }
     }
 
-    /** Keeps memory coherent with this file from now on, or stops doing so if it is null. */
+    /** Keeps the given memory consistent with this file's contents from now on. Passing null ends the sharing. */
     @Internal
     public void share(@Nullable SharedMemory memory) throws IOException {
         file().memory = memory;
     }
 
-    /** Turns the stores to the mapped pages of a range into unsynced writes. It takes no time. */
+    /** Records the program's writes to memory-mapped pages in the given range as unsynced file writes. This takes no simulated time. */
     public void collect(long from, long to) {
         if (node instanceof SimFile file) {
             calls.collect(file, from, to);
         }
     }
 
-    /** Returns true if the page at a position is known to hold only zeros. It takes no time. */
+    /** Returns true if the page at a position is known to hold only zeros. This takes no simulated time. */
     public boolean isHole(long position) {
         return node instanceof SimFile file && file.visible().isHole(position);
     }

@@ -2,7 +2,7 @@ package dev.ariadne.sim.disk;
 
 import java.io.IOException;
 
-/** The disk has no free space for a creation or a write. */
+/** Thrown when the disk has no free space to create or write a file. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 

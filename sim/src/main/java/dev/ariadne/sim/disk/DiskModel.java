@@ -20,7 +20,7 @@ public enum DiskModel {
     /** The name of the knob that stores the model in a plan. A plan without this knob uses {@link #STRICT}. */
     public static final String KNOB = "filesystem";
 
-    /** Returns the model of a seed whose test does not choose one. */
+    /** Returns the model to use for a seed if the test does not choose a model. */
     public static DiskModel defaultFor(Draws draws) {
         return draws.nextBoolean() ? EXT4 : XFS;
     }

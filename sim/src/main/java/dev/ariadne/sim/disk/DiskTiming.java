@@ -5,10 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.world.Draws;
 
 /**
- * The durations of disk calls. Each call takes a base time plus a random share of that base. Reads and writes take
- * additional time for each byte.
+ * The durations of disk calls. Each call takes a base time plus a random fraction of that base time. Reads and writes
+ * take additional time for each byte.
  *
- * @param spikeChance the probability that a sync takes longer by a uniformly random share of {@code spikeNanos}
+ * @param spikeChance the probability that a sync takes longer by a uniformly random fraction of {@code spikeNanos}
  */
 public record DiskTiming(
         long metaNanos,

@@ -19,8 +19,9 @@ final class Ext4 extends LinuxFileSystem {
     }
 
     /**
-     * An append to a block that is already allocated logs the new length at once, without waiting for the data to reach
-     * the device. If the append continues beyond that block, the outcome depends on the size of the kernel's folios.
+     * When a program appends to a block that is already allocated, ext4 logs the new length at once, without waiting
+     * for the data to reach the device. If the append continues beyond that block, the outcome depends on the size of
+     * the kernel's folios.
      */
     @Override
     void afterWrite(Inode inode, long oldSize, long offset) {
@@ -30,12 +31,12 @@ final class Ext4 extends LinuxFileSystem {
         if (extendsBlock && (end == inode.size() || draws(inode, "folio").chance(0.5))) {
             raiseDiskSize(inode, end);
         }
-        if (offset > oldSize && draws(inode, "gap").chance(0.5)) { // only newer kernels zero the gap behind the old end
+        if (offset > oldSize && draws(inode, "gap").chance(0.5)) { // only newer kernels zero the gap past the old end
             zeroTail(inode, oldSize);
         }
     }
 
-    /** New blocks are allocated as unwritten extents, which read as zeros, and the length is logged before the data arrives. */
+    /** New blocks are allocated as unwritten extents, which read as zeros, and the new length is logged before the data reaches the device. */
     @Override
     void afterSubmit(Inode inode, long end) {
         raiseDiskSize(inode, end);
@@ -72,7 +73,7 @@ final class Ext4 extends LinuxFileSystem {
 
     /**
      * Writes the blocks that must reach the device before the commit. A commit cannot allocate blocks, so it skips the
-     * pages that lack one.
+     * pages that have no block yet.
      */
     @Override
     void beforeCommit(Inode inode) {

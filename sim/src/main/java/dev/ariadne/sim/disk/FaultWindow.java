@@ -20,7 +20,7 @@ abstract class FaultWindow implements DiskFault {
     private final long from;
     private long until;
 
-    /** The fault affects only jobs that begin in this interval, whose end is exclusive. */
+    /** The fault affects only the jobs that begin in an interval that starts at this time. The end of the interval is exclusive. */
     private long startsWith = Long.MIN_VALUE;
 
     private long clearedAt = Long.MAX_VALUE;
@@ -134,7 +134,7 @@ abstract class FaultWindow implements DiskFault {
     static final class Full extends FaultWindow {
         private final long roomBytes;
 
-        /** The capacity, which is fixed by the first call that queries it, and the time of that call. */
+        /** The capacity, and the time at which it was determined. The first call that queries the capacity determines it. */
         private long capacity;
 
         private long askedAt = Long.MAX_VALUE;

@@ -22,15 +22,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * POSIX operations on all directories of a {@link SimDisk}, with the exceptions of {@code java.nio.file}. Each method
- * is one disk call. A path may be relative to the working directory.
+ * Provides POSIX operations on all directories of a {@link SimDisk}. Failures are thrown as the exception types of
+ * {@code java.nio.file}. Each method is one disk call. A path may be relative to the working directory.
  */
 @Internal
 public final class FileTree {
     /** The size that the disk reports. */
     public static final long BYTES = 1L << 40;
 
-    /** The largest file, as on ext4. */
+    /** The maximum size of a file, which is the same as on ext4. */
     public static final long FILE_BYTES_MAX = 1L << 44;
 
     private static final int READABLE = 0400;
@@ -67,7 +67,7 @@ public final class FileTree {
         names = calls.names;
     }
 
-    /** Returns a view for the files' owner, an ordinary user whose permissions are checked on each call. */
+    /** Returns a view that acts as the owner of the files. The owner is an ordinary user, so each call checks permissions. */
     public FileTree asOwner() {
         FileTree tree = new FileTree(calls, transfers, workingDirectory);
         tree.checksPermissions = true;
@@ -82,7 +82,7 @@ public final class FileTree {
 
     // Files.
 
-    /** Opens a file, or a directory in order to sync it. A new file is given the permissions. */
+    /** Opens a file or a directory. Opening a directory lets the caller sync it. If the call creates a file, the file gets the given permissions. */
     public DiskFile open(String path, int permissions, Opening... how) throws IOException {
         List<Opening> asked = List.of(how);
         long start = calls.begin("open", path);
@@ -312,7 +312,7 @@ public final class FileTree {
         calls.watches.modified(node);
     }
 
-    /** Reports changes in a directory until the process ends. It takes no time. */
+    /** Reports changes in a directory to the listener until the process ends. This call takes no simulated time. */
     public void watch(String path, DirectoryListener listener) throws IOException {
         if (!(existing(find(path, true), path) instanceof Folder folder)) {
             throw new NotDirectoryException(path);
@@ -325,7 +325,10 @@ public final class FileTree {
         calls.watches.remove(listener);
     }
 
-    /** Returns the kind of entry at a path, or null if there is none. It takes no time and does not follow a final link. */
+    /**
+     * Returns the kind of entry at a path, or null if there is none. This call takes no simulated time, and does not
+     * follow a symbolic link at the end of the path.
+     */
     public @Nullable Kind peek(String path) {
         Node node = peekNode(path);
         return node == null
@@ -333,13 +336,13 @@ public final class FileTree {
                 : node instanceof Folder ? Kind.DIRECTORY : node instanceof SimFile ? Kind.FILE : Kind.SYMBOLIC_LINK;
     }
 
-    /** Returns the names in a directory, or none if there is no directory. It takes no time. */
+    /** Returns the names in a directory, or an empty list if the path is not a directory. This call takes no simulated time. */
     public List<String> peekNames(String path) {
         return peekNode(path) instanceof Folder folder ? List.copyOf(folder.visible.keySet()) : List.of();
     }
 
     /**
-     * Follows a directory through renames, as an open file descriptor does. It takes no time.
+     * Follows a directory through renames, as an open file descriptor does. This call takes no simulated time.
      *
      * @return a function that returns the directory's new path, or nothing if the directory has not moved or no longer exists
      */

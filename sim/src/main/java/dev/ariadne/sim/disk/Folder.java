@@ -3,8 +3,8 @@ package dev.ariadne.sim.disk;
 import java.util.TreeMap;
 
 /**
- * A directory. It holds both the entries that running code sees and the entries that survive any crash. {@link
- * DirectoryTree} holds the operations that lead from one state to the other.
+ * A directory. It holds both the entries that running code sees and the entries that survive any crash.
+ * {@link DirectoryTree} holds the operations that turn the crash-proof entries into the visible entries.
  */
 final class Folder extends Node {
     /** The size that a directory reports. */

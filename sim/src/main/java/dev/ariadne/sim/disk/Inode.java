@@ -55,7 +55,7 @@ final class Inode {
     /** The length that programs see. */
     private long size;
 
-    /** The length that the next commit records. */
+    /** The length that the next journal commit will record. */
     private long diskSize;
 
     private long committedSize;
@@ -157,7 +157,10 @@ final class Inode {
         return !inFlight.subMap(from / PAGE, (to + PAGE - 1) / PAGE).isEmpty();
     }
 
-    /** Lets the pages in flight carry their latest contents. The kernel does not protect a page while the device reads it. */
+    /**
+     * Updates the pages in flight to their latest contents, because the kernel lets programs modify a page while the
+     * device is reading it from memory.
+     */
     void refreshInFlight() {
         inFlight.replaceAll((index, submitted) -> page(index).cached);
     }
@@ -182,7 +185,7 @@ final class Inode {
         size = newSize;
     }
 
-    /** Returns at most the given number of bytes, without trailing zeros, so that preallocated files need little memory. */
+    /** Cuts the array to at most {@code limit} bytes and removes its trailing zeros, so that preallocated files need little memory. */
     private static byte[] trimmed(byte[] bytes, int limit) {
         int length = Math.min(limit, bytes.length);
         if (Arrays.equals(bytes, 0, length, ZERO_PAGE, 0, length)) {
@@ -197,7 +200,7 @@ final class Inode {
     // Write-back.
 
     /**
-     * Submits dirty pages to the device, except those that it is still writing.
+     * Submits dirty pages to the device, except the pages that the device is still writing.
      *
      * @return the file offset at which the submitted data ends, or 0 if no page was submitted
      */
@@ -216,7 +219,10 @@ final class Inode {
         return end;
     }
 
-    /** Returns the pages in flight, grouped into requests: runs of consecutive pages that either all have a block or all need one. */
+    /**
+     * Returns the pages in flight, grouped into device requests. A request is a run of consecutive pages that either all have a
+     * block or all lack one.
+     */
     List<List<Long>> requests() {
         List<List<Long>> requests = new ArrayList<>();
         for (long index : inFlight.keySet()) {
@@ -272,7 +278,8 @@ final class Inode {
     /**
      * Reduces the file to what recovery finds after a power loss.
      *
-     * @param survival decides the fate of the blocks that the device was overwriting, and counts the losses
+     * @param survival decides which contents survive in the blocks that the device was overwriting, and counts the
+     *     losses
      */
     void losePower(Survival survival) {
         if (!inFlight.isEmpty()) {

@@ -15,8 +15,9 @@ import java.util.function.LongPredicate;
  * Tracks what a journaling Linux file system has written to its device, in order to decide what survives a power loss. This class holds
  * what {@link Ext4} and {@link Xfs} have in common: write-back, {@code fsync} and one journal that commits all metadata in order.
  *
- * <p>Programs never read from it, and it does not affect the duration of their calls. Calls run ahead of the world's clock and a crash
- * can undo them, so they are queued as events, and an event runs only when no crash can precede it any more.
+ * <p>Programs never read from this model, and it does not affect the duration of their calls. Calls run ahead of the world's clock, so
+ * a crash can still undo them. The model therefore queues each call as an event, and runs the event only when no crash can happen
+ * before it any more.
  */
 abstract class LinuxFileSystem {
     static final long SECOND = 1_000_000_000L;
@@ -30,14 +31,15 @@ abstract class LinuxFileSystem {
     /** The resolution of modification times, with {@code CONFIG_HZ=250}. */
     private static final long TICK_NANOS = 4_000_000;
 
-    /** A folio has at most 2^6 pages here. Real ones can be larger. */
+    /** In this model, a folio (a group of pages in the page cache) has at most 2^6 pages. Real folios can be larger. */
     private static final int FOLIO_ORDER_MAX = 6;
 
-    /** The least number of page operations between two searches for deleted files. */
+    /** The minimum number of page operations between two searches for deleted files. */
     private static final long SWEEP_WORK_MIN = 4096;
 
     /**
-     * A step of a call or of the kernel. The action refers to files by id, so that a fork of the disk can run it too.
+     * One step of a program's call or of the kernel's background work. The action refers to files by id, so that a fork
+     * of the disk can run it too.
      *
      * @param isCall whether the step is lost if the process dies first
      */
@@ -56,10 +58,10 @@ abstract class LinuxFileSystem {
     /** The times for which a run of the flusher is scheduled. */
     private final TreeSet<Long> flushes = new TreeSet<>();
 
-    /** The files that have pages in flight, and possibly some that no longer have. */
+    /** The files that have pages in flight. The set may also contain files whose writes have already finished. */
     private final TreeSet<Long> writing = new TreeSet<>();
 
-    /** The files and directories in the running transaction. An {@code fsync} of any other one does not commit the journal. */
+    /** The files and directories in the running transaction. An {@code fsync} of any other file or directory does not commit the journal. */
     private final TreeSet<Long> logged = new TreeSet<>();
 
     /** The members of {@link #logged} for which an {@code fdatasync} commits the journal too. */
@@ -71,7 +73,7 @@ abstract class LinuxFileSystem {
     /** The time of the running event. */
     private long now;
 
-    /** The time at which the journal commits the running transaction unless a sync does so first. */
+    /** The time at which the journal will commit the running transaction, unless a sync commits it earlier. */
     private long commitAt;
 
     private long mountedAt;
@@ -107,7 +109,10 @@ abstract class LinuxFileSystem {
 
     // The rules that differ between file systems.
 
-    /** Returns when the journal commits by itself a transaction that begins at the given time. Both times count from the mount. */
+    /**
+     * Returns the time at which the journal automatically commits a transaction that begins at the given time. Both times are
+     * relative to the mount.
+     */
     abstract long commitTime(long begin);
 
     /** Called after a write has put its data into the page cache. */
@@ -157,7 +162,7 @@ abstract class LinuxFileSystem {
         });
     }
 
-    /** Queues the notice that the next directory operation renames a file over another one. */
+    /** Queues an event which announces that the next directory operation renames a file over an existing file. */
     void replacing(long time, long file) {
         call(time, fs -> fs.beforeReplace(fs.inode(file)));
     }
@@ -207,7 +212,10 @@ abstract class LinuxFileSystem {
                 }));
     }
 
-    /** Returns when a call enters the kernel. A process that is killed at the very start of the call never gets there. */
+    /**
+     * Returns the time at which a call enters the kernel. If the process is killed at the very start of the call, the
+     * call never enters the kernel.
+     */
     private static long entry(long start, long end) {
         return Math.min(start + 1, end);
     }
@@ -218,7 +226,7 @@ abstract class LinuxFileSystem {
 
     // Time and crashes.
 
-    /** Runs the events up to a time that no crash can precede. Returns whether the journal committed. */
+    /** Runs the events up to the given time. The caller guarantees that no crash can happen earlier. Returns whether the journal committed. */
     boolean advance(long time) {
         long before = commits;
         while (!events.isEmpty() && events.element().time() <= time) {
@@ -277,7 +285,7 @@ abstract class LinuxFileSystem {
     }
 
     private void schedule(long time, Consumer<LinuxFileSystem> action) {
-        // A call without a duration, such as a test's own, finishes before the next call at the same instant.
+        // A call that takes no time, such as a call from test code, finishes before the next call at the same instant.
         if (time <= now) {
             action.accept(this);
         } else {
@@ -352,7 +360,7 @@ abstract class LinuxFileSystem {
 
     // Write-back.
 
-    /** Starts to write a file back if any of its pages lacks a block, and does not wait. */
+    /** Starts the write-back of a file if any of its pages lacks a block. It does not wait for the write-back to finish. */
     final void allocateDelayedBlocks(Inode inode) {
         if (inode.hasDelayedBlocks()) {
             startWriteBack(inode);
@@ -375,8 +383,8 @@ abstract class LinuxFileSystem {
     }
 
     /**
-     * Writes the wanted dirty pages in a range, and waits for them. The kernel writes whole folios, which are single pages on older kernels
-     * and aligned groups of pages on newer ones, so the range may grow.
+     * Writes the dirty pages in a range that the predicate selects, and waits for the writes to finish. The kernel writes whole folios, so
+     * the range may grow. A folio is a single page on older kernels and an aligned group of pages on newer kernels.
      */
     final void writeAndWait(Inode inode, long firstPage, long lastPage, LongPredicate wanted) {
         Draws draws = draws(inode, "folio");
@@ -410,7 +418,7 @@ abstract class LinuxFileSystem {
         }
     }
 
-    /** Fails at least the first request of a file. */
+    /** Fails the first request in flight for a file, and possibly further requests. */
     private void fail(Inode inode) {
         Draws draws = draws(inode, "failure");
         List<List<Long>> requests = inode.requests();

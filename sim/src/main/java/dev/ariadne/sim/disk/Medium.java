@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage medium at one instant, and the corruption of its sectors. A sector can be corrupted only if it is durable
- * and no write in flight will replace it.
+ * Represents the storage medium at one instant, and corrupts its sectors. A sector can be corrupted only if it is
+ * durable and no write in flight will replace it.
  *
- * <p>The data of a file's last sync is exempt. Corruption there is indistinguishable from an unacknowledged write that
- * a power loss tore (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018), so a storage
- * engine may legitimately truncate it. The exemption does not apply to files that get their name only once they are
- * complete.
+ * <p>The data that a file's last sync made durable is never corrupted. Corruption there is indistinguishable from an
+ * unacknowledged write that a power loss tore (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage,
+ * FAST 2018), so a storage engine may legitimately truncate it. This exemption does not apply to files that the program
+ * renames to their final name only after it has written them completely.
  */
 final class Medium {
     private static final int SECTOR = SimFile.SECTOR;
@@ -26,7 +26,9 @@ final class Medium {
     /** Ordered by file name, then by position. */
     private final List<Sector> sectors = new ArrayList<>();
 
-    /** @param complete matches the names of files that are complete, because the program renames them after writing */
+    /**
+     * @param complete matches the names that the program gives to files only after it has written them completely
+     */
     Medium(DirectoryTree names, Predicate<String> complete, long time) {
         this.time = time;
         for (Map.Entry<String, SimFile> entry : names.byPath(true).entrySet()) {
@@ -114,7 +116,7 @@ final class Medium {
         }
     }
 
-    /** A sector of a file; the last one may be shorter. */
+    /** A sector of a file. The last sector of a file may be shorter than the others. */
     private record Sector(SimFile file, long index) {
         long from() {
             return index * SECTOR;

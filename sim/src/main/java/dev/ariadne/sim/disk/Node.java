@@ -41,10 +41,7 @@ abstract class Node {
         return stamps;
     }
 
-    /**
-     * Sets the times and permissions in a call that ends at {@code end}. No crash can happen before {@code now} any
-     * more.
-     */
+    /** Sets the times and permissions for a call that ends at {@code end}. The caller guarantees that no crash can happen before {@code now}. */
     final void stamp(long now, long end, Stamps next) {
         if (before.isEmpty()) {
             before = new ArrayList<>();
@@ -54,7 +51,7 @@ abstract class Node {
         stamps = next;
     }
 
-    /** Undoes the changes of times and permissions by calls that had not finished at the time of a crash. */
+    /** Undoes the changes to times and permissions that were made by calls still unfinished at the time of a crash. */
     final void unstampAfter(long time) {
         for (int i = before.size() - 1; i >= 0 && before.get(i).end > time; i--) {
             stamps = before.get(i).stamps;

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a path one name at a time, as POSIX specifies. Intermediate symbolic links are always followed, and a final
- * link only on request.
+ * Resolves a path one name at a time, as POSIX specifies. Intermediate symbolic links are always followed, but a link
+ * at the end of the path is followed only on request.
  */
 final class PathWalk {
-    /** The error for a path that leads through a file. */
+    /** The error message for a path that uses a regular file as a directory. */
     static final String NO_DIRECTORY = "Not a directory";
 
     /** The error for a cycle of symbolic links. */
@@ -30,7 +30,7 @@ final class PathWalk {
     private final String path;
     private final boolean followsLast;
 
-    /** The names that are left, the next one first. */
+    /** The names that remain to be resolved, starting with the next name. */
     private final ArrayDeque<String> left = new ArrayDeque<>();
 
     /** The directories from the root to the current one. */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Numbers the sectors that a list of changes affects, in ascending order. Within the first GiB, a sector's index is its own number.
- * Beyond that, holes have no index, so that the cost depends on the data written and not on the length of the file.
+ * Assigns ascending indexes to the sectors that a list of changes affects. Within the first GiB of a file, the index of a sector
+ * equals its sector number. Beyond the first GiB, sectors in holes get no index, so that the cost depends on the data written and
+ * not on the length of the file.
  */
 final class SectorIndex {
     private static final int SECTOR = SimFile.SECTOR;

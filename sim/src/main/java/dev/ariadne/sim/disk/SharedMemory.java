@@ -3,7 +3,10 @@ package dev.ariadne.sim.disk;
 import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
 
-/** Memory that shows a mapped file. It has the bytes of the file, except where a program has stored bytes that are not yet collected. */
+/**
+ * The memory behind the mappings of a file. It holds the file's bytes, except where the program has written bytes that the disk has not
+ * collected yet.
+ */
 @Internal
 public interface SharedMemory {
     /** Copies a range of the file into memory, because the file has changed there. */

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Code under test runs ahead of the world's clock, under a {@link Cursor}. Each call starts at the cursor's time,
  * advances the cursor by its duration, and stamps its effect with both times. {@link #crash} undoes all later effects,
- * so every instant inside a job is a crash point. The stamps must never decrease: the disk rejects concurrent use by
- * two jobs, unless {@link DiskRules#isShared} is set.
+ * so every instant inside a job is a crash point. These timestamps must never decrease, so the disk rejects concurrent
+ * use by two jobs, unless {@link DiskRules#isShared} is set.
  */
 public final class SimDisk {
-    /** The largest file of the flat API. Files of a {@link FileTree} may be larger. */
+    /** The maximum file size in the API that uses only the root directory. Files of a {@link FileTree} may be larger. */
     public static final int FILE_BYTES_MAX = 1 << 30;
 
     private final DiskFaults faults;
@@ -65,7 +65,7 @@ public final class SimDisk {
         wiped = origin.wiped;
     }
 
-    /** Applies the rules from now on. Rules other than {@link DiskRules#JOURNALED} also select {@link DiskModel#STRICT}. */
+    /** Applies the given rules from now on. Rules other than {@link DiskRules#JOURNALED} also select {@link DiskModel#STRICT}. */
     public void follow(DiskRules rules) {
         calls.follow(rules);
     }
@@ -81,20 +81,20 @@ public final class SimDisk {
         return calls.model();
     }
 
-    /** Sets the clock for file times. Without a clock, they are zero. */
+    /** Sets the clock that provides file times. Without a clock, all file times are zero. */
     public void tellTime(LongSupplier millisOfDay) {
         calls.timeOfDay = millisOfDay;
     }
 
     /**
-     * Selects the names that files get only once they are complete. Corruption at the end of such a file cannot be
-     * mistaken for a torn write.
+     * Declares which names the program gives to files only after it has written them completely. Corruption at the end
+     * of such a file cannot be mistaken for a torn write.
      */
     public void completeFiles(Predicate<String> names) {
         transfers.complete = names;
     }
 
-    /** Hands the disk to a new incarnation. Files opened before are no longer usable. */
+    /** Attaches the disk to a new incarnation of the process. Files that were opened earlier are no longer usable. */
     @Internal
     public void attach(Cursor cursor, Draws latency) {
         clock.attach(cursor, latency);
@@ -177,7 +177,7 @@ public final class SimDisk {
         return new ArrayList<>(names.root.visible.keySet());
     }
 
-    /** Makes creations, renames and deletions so far durable. */
+    /** Makes all earlier creations, renames and deletions durable. */
     public void syncDirectory() throws IOException {
         calls.sync(names.root, "", "the directory");
     }
@@ -192,7 +192,8 @@ public final class SimDisk {
     // Methods for the simulator.
 
     /**
-     * Applies a crash at a time that is not before the world's. The next incarnation sees the surviving data.
+     * Applies a crash at the given time, which must not be earlier than the world's current time. The next incarnation
+     * sees the surviving data.
      *
      * @param draws chooses among the outcomes of a power loss
      */
@@ -216,8 +217,8 @@ public final class SimDisk {
     }
 
     /**
-     * Returns the number of visible sector writes, length changes and directory operations that power losses have
-     * discarded.
+     * Returns how many changes power losses have discarded. It counts the sector writes, length changes and directory
+     * operations that had been visible.
      */
     public long lostByPower() {
         return lostByPower;
@@ -239,9 +240,10 @@ public final class SimDisk {
     }
 
     /**
-     * Returns the state that is guaranteed to be durable at a time that is not before the world's. This is the result
-     * of the worst possible power loss on an uncorrupted medium. Recovery code can run on the returned disk, whose
-     * calls take no time. While a wiped medium is still empty, the result is its durable state before the wipe.
+     * Returns the state that is guaranteed to be durable at the given time, which must not be earlier than the world's
+     * current time. This is the result of the worst possible power loss on an uncorrupted medium. Recovery code can run
+     * on the returned disk, whose calls take no time. If the disk was wiped and is still empty, the result is the
+     * durable state from before the wipe.
      */
     public SimDisk durableAt(long time) {
         SimDisk before = wiped;
@@ -294,9 +296,9 @@ public final class SimDisk {
     }
 
     /**
-     * Simulates an earlier misdirected write: a random sector's contents replace those of another sector, and its own
-     * location appears unwritten. Jobs that have already begun do not see the change. Returns whether there was an
-     * eligible sector.
+     * Simulates an earlier misdirected write: the contents of a random sector overwrite another sector, and the
+     * original sector appears unwritten. Jobs that have already begun do not see the change. Returns whether there was
+     * an eligible sector.
      */
     public boolean misplace(Draws draws) {
         calls.settle();
@@ -304,7 +306,7 @@ public final class SimDisk {
         return transfers.medium(calls.world.now()).misplace(draws);
     }
 
-    /** Empties the medium. The process must be down. Unlike {@link #replace}, this counts as corruption. */
+    /** Empties the medium. The process must be down. Unlike {@link #replace}, a wipe counts as corruption. */
     public void wipe() {
         SimDisk before = durableAt(calls.world.now());
         calls.erase();
@@ -313,8 +315,8 @@ public final class SimDisk {
     }
 
     /**
-     * Returns the ranges that were once durable and are no longer on the medium, except those that have since been
-     * overwritten or deleted.
+     * Returns the corrupted ranges, whose data was once durable but is no longer on the medium. Ranges that the program
+     * has since overwritten or deleted are omitted.
      */
     public List<Damage> damage() {
         calls.settle();
@@ -352,7 +354,7 @@ public final class SimDisk {
         return digest;
     }
 
-    /** Returns the faults of this disk's calls. */
+    /** Returns the object that manages the faults of this disk's calls. */
     public DiskFaults faults() {
         return faults;
     }

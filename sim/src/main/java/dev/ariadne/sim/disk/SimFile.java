@@ -30,7 +30,7 @@ final class SimFile extends Node {
 
     private long certainSize;
 
-    /** The changes that a crash could still undo, in order of time. Those that a sync has covered come first. */
+    /** The changes that a crash could still undo, in order of time. The changes that a sync has covered come first. */
     private List<Change.OfFile> changes = new ArrayList<>();
 
     /** A sync has covered all changes before this index. */
@@ -73,8 +73,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Returns the data that would survive any crash at the given time, without corruption. The result is this object if
-     * that equals the current certain data. Only {@link #readCertain} is meaningful on the result.
+     * Returns the data that would survive any crash at the given time, without corruption. If that data equals the
+     * current certain data, the method returns this object. Only {@link #readCertain} is meaningful on the result.
      */
     SimFile settledAt(long time) {
         boolean settles = !changes.isEmpty()
@@ -123,7 +123,7 @@ final class SimFile extends Node {
     void write(long start, long end, long offset, byte[] bytes) {
         long limit = Math.addExact(offset, bytes.length);
         long sizeAfter = Math.max(size, limit);
-        // Preallocation writes the same block many times, and one copy of it is enough.
+        // Preallocation writes the same block of bytes many times, so those changes share one array.
         byte[] previous = changes.isEmpty() ? null : changes.get(changes.size() - 1).bytes;
         byte[] kept = previous != null && Arrays.equals(previous, bytes) ? previous : bytes;
         add(new Change.OfFile(start, end, offset, bytes.length, kept, size, sizeAfter, limit == sizeAfter));
@@ -158,8 +158,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Turns the program's writes to the memory-mapped pages of a range into file changes at the given time. Returns
-     * whether there were any.
+     * Collects the data that the program has written to memory-mapped pages in the given range, and records it as file
+     * changes made at the given time. Returns whether there was any such data.
      */
     boolean collect(long from, long to, long time) {
         SharedMemory mapped = memory;
@@ -180,7 +180,7 @@ final class SimFile extends Node {
         add(change);
     }
 
-    /** Returns the disk space that the file uses. Holes use space only within the file's first GiB. */
+    /** Returns the disk space that the file uses. Holes in the first GiB of the file count as used space, and later holes do not. */
     long allocated() {
         return Math.min(size, SparseBytes.NEAR_BYTES) + visible.farBytes();
     }
@@ -237,8 +237,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Like {@link #settle}, after a failed sync. Each affected sector becomes durable only when a later write replaces
-     * it.
+     * Does the work of {@link #settle} after a sync has failed. Each sector that the failure affected becomes durable
+     * only when a later write replaces it.
      */
     private void settleAroundDoomed(long time) {
         int limit = changes.size();
@@ -341,7 +341,7 @@ final class SimFile extends Node {
                 limit == sizeAfter);
     }
 
-    /** Applies a power loss, after {@link #undoAfter}. It chooses the changes that survive, and makes them durable. */
+    /** Applies a power loss: chooses the changes that survive, and makes them durable. Call {@link #undoAfter} first. */
     void losePower(long time, Survival survival) {
         SectorIndex sectors = new SectorIndex(changes, certain);
         int[] count = new int[sectors.size()];
@@ -385,9 +385,7 @@ final class SimFile extends Node {
         size = certainSize;
     }
 
-    /**
-     * Applies a power loss, after {@link #undoAfter}, with the contents that a {@link LinuxFileSystem} has recovered.
-     */
+    /** Applies a power loss by installing the contents that a {@link LinuxFileSystem} has recovered. Call {@link #undoAfter} first. */
     void recover(SparseBytes contents, long length) {
         changes.forEach(this::lowerTail);
         changes.clear();
@@ -449,8 +447,8 @@ final class SimFile extends Node {
     }
 
     /**
-     * Makes the corruption up to a time visible to running code. Returns the time of the first corruption that is still
-     * invisible.
+     * Makes all corruption that occurred up to the given time visible to running code. Returns the time of the first
+     * corruption that is still invisible.
      */
     long showDamage(long time) {
         return ledger.show(time, visible, size, changes, position -> refresh(position, position + 1));
@@ -468,7 +466,7 @@ final class SimFile extends Node {
         ledger.describe(name, all);
     }
 
-    /** Returns the sectors below a limit that may be corrupted: all in the first GiB, and beyond it those that hold data. */
+    /** Returns the sectors below the limit that are eligible for corruption: every sector in the first GiB, and the later sectors that hold data. */
     long[] sectors(long limit) {
         return LongStream.concat(
                         LongStream.range(0, Math.min(limit, SparseBytes.NEAR_BYTES / SECTOR)),
@@ -476,7 +474,7 @@ final class SimFile extends Node {
                 .toArray();
     }
 
-    /** Applies a change between two positions to an image. */
+    /** Applies the part of a change that lies between {@code from} and {@code to} to an image of the file. */
     private static void apply(Change.OfFile change, long from, long to, SparseBytes image) {
         if (from == to) {
             return;

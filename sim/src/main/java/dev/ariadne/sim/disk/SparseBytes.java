@@ -14,7 +14,7 @@ final class SparseBytes {
     private static final int CHUNK_BITS = 16;
     private static final int CHUNK = 1 << CHUNK_BITS;
 
-    /** For larger images, only the written parts are hashed. */
+    /** The maximum size of an image that is hashed in full. In larger images, only the written parts are hashed. */
     private static final int HASHED_WHOLE_MAX = 1 << 24;
 
     /** The length of the part that is held in {@link #chunks}. */
@@ -24,13 +24,13 @@ final class SparseBytes {
 
     private static final byte[] ZEROS = {};
 
-    /** Replaces every chunk that is filled with zeros, so that preallocated files need little memory. It is never changed. */
+    /** A shared array that stands in for every chunk of zeros, so that preallocated files need little memory. It is never modified. */
     private static final byte[] FULL_OF_ZEROS = new byte[CHUNK];
 
     /** Chunks of up to {@link #CHUNK} bytes. The bytes beyond the end of a short chunk are zero. */
     private byte[][] chunks = {};
 
-    /** Marks the chunks that another image may share, which must be copied before a change. */
+    /** Marks the chunks that another image may share. Such a chunk must be copied before it is modified. */
     private boolean[] shared = {};
 
     /** The chunks beyond {@link #NEAR_BYTES}, by index. Copies do not share them. */

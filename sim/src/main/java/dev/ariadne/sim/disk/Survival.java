@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses which unsynced changes survive a power loss, and counts the lost ones. A quarter of the files lose all such
- * changes, a quarter lose none, and in the others each sector or block is chosen independently.
+ * changes, a quarter lose none, and in the remaining files each sector or block survives or is lost independently.
  */
 final class Survival {
     private final @Nullable Draws draws;
@@ -23,7 +23,7 @@ final class Survival {
         return new Survival(null);
     }
 
-    /** Returns whether this is an actual power loss, and not an oracle's worst case. */
+    /** Returns true for an actual power loss, and false for the worst case that an oracle requests. */
     boolean isDrawn() {
         return draws != null;
     }
@@ -32,7 +32,7 @@ final class Survival {
         return lost;
     }
 
-    /** Moves on to the next file, or to the directories. */
+    /** Starts the choices for the next file, or for the directories. */
     void next() {
         mood = draws == null ? 0 : draws.nextInt(4);
     }
@@ -47,7 +47,10 @@ final class Survival {
         return survive;
     }
 
-    /** Returns how many sectors of a block the device has written. It writes a block from the front, and rarely stops inside one. */
+    /**
+     * Returns how many sectors of a block the device has written. The device writes the sectors of a block in order, and rarely
+     * stops in the middle of a block.
+     */
     int sectorsWritten(int sectors) {
         if (draws == null || mood == 0) {
             return 0;

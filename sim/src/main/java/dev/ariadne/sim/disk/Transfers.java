@@ -14,7 +14,7 @@ final class Transfers {
     private final DiskCalls calls;
     private final DiskClock clock;
 
-    /** Matches the names of files that are complete, because the program renames them after writing. */
+    /** Matches the names that the program gives to files only after it has written them completely. */
     Predicate<String> complete = name -> false;
 
     Transfers(DiskCalls calls) {
@@ -93,7 +93,7 @@ final class Transfers {
         return count;
     }
 
-    /** Returns how many bytes of a write fit on the disk, which is at least one. */
+    /** Returns how many bytes of a write fit on the disk. The result is at least one. */
     private int fitting(SimFile file, String name, long position, int count, long start) throws DiskFullException {
         long room = clock.room(start, calls::used);
         long limit = room == Long.MAX_VALUE ? Long.MAX_VALUE : file.size() + room;

@@ -3,7 +3,7 @@ package dev.ariadne.sim.file;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 
-/** The basic attributes of a file. As with the JDK's, a program cannot cast them to POSIX attributes. */
+/** The basic attributes of a file. As in the JDK, a program cannot cast this object to POSIX attributes. */
 final class BasicAttributes implements BasicFileAttributes {
     private final SimAttributes all;
 

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * The bytes and the position behind an {@link OpenFile}. Callers read, write and sync inside {@link #call}. The defaults describe a
- * read-only file.
+ * The bytes and the position behind an {@link OpenFile}. Callers read, write and sync inside {@link #call}. The default
+ * implementations behave like a read-only file.
  */
 abstract class Content {
     final SimFiles files;
@@ -81,7 +81,7 @@ abstract class Content {
 
     void sync(OpenMode.Sync kind) throws IOException {}
 
-    /** Returns the real channel that has the bytes of this file, if the file is real. */
+    /** Returns the real channel that holds the bytes of this file, if this is a real file outside the simulation. */
     FileChannel realChannel() throws IOException {
         throw new IOException("No such device");
     }

@@ -5,6 +5,6 @@ import java.io.IOException;
 /** Gives a program's threads access to the disk of their machine. */
 @FunctionalInterface
 public interface DiskAccess {
-    /** Runs the call immediately, and returns when the disk has completed it. Always throws if the machine is down. */
+    /** Runs the call immediately, and returns when the disk has completed it. If the machine is down, this method always throws. */
     <T> T call(IoCall<T> call) throws IOException;
 }

@@ -19,7 +19,7 @@ public final class FileActivities {
     /** The current names of the files that the process has opened, by file ID. */
     private final Map<Long, String> names = new TreeMap<>();
 
-    /** The paths whose attributes the process has read. Programs do that often, so only the first time is recorded. */
+    /** The paths whose attributes the process has read. Programs do that often, so only the first read for each path is recorded. */
     private final Set<String> examined = new TreeSet<>();
 
     FileActivities(Path workingDirectory) {
@@ -84,7 +84,7 @@ public final class FileActivities {
         }
     }
 
-    /** Records a write of the given number of bytes, which end at the buffer's position. */
+    /** Records a write. The written data is the given number of bytes just before the buffer's position. */
     void written(DiskFile file, long position, ByteBuffer data, int bytes) {
         if (log.isOn() && bytes > 0) {
             ByteBuffer written = data.duplicate().limit(data.position()).position(data.position() - bytes);

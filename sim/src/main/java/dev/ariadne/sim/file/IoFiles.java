@@ -219,7 +219,7 @@ public final class IoFiles {
         }
     }
 
-    /** Resolves the links in the part of the path that exists. */
+    /** Resolves the symbolic links in the leading part of the path that exists. */
     public String canonicalize(String path) throws IOException {
         if (files.external(path) != null) {
             return files.externalPath(path);

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory mappings of a process. Mappings of a file share a {@link PageCache}. The simulated disk looks for the
- * program's writes in that cache periodically, when the process ends, and before the file is read, written or synced.
- * It treats them as unsynced file writes.
+ * The memory mappings of a process. Mappings of a file share a {@link PageCache}. The simulated disk scans that cache
+ * for the program's writes, and treats them as unsynced file writes. It scans periodically, when the process ends, and
+ * before the file is read, written or synced.
  */
 final class Mappings {
     private static final long COLLECT_NANOS = 15_000_000_000L;
@@ -27,7 +27,7 @@ final class Mappings {
     /** The shared mappings of simulated files, by address. */
     private final TreeMap<Long, Mapping> byAddress = new TreeMap<>();
 
-    /** The mappings that end with their arena. */
+    /** The mappings that are unmapped when their {@code Arena} is closed. */
     private final List<Mapping> inArenas = new ArrayList<>();
 
     private boolean isCollectionScheduled;
@@ -168,7 +168,7 @@ final class Mappings {
         }
     }
 
-    /** Passes all writes to mappings on to the disk and frees the memory, because the process has ended. */
+    /** Passes all data written through mappings to the disk, and frees the memory. Called when the process has ended. */
     void close() throws IOException {
         for (PageCache cache : caches.values()) {
             cache.close();

@@ -16,7 +16,7 @@ final class Modes {
     /** The umask: the permissions that new files lack by default. */
     private static final int MASK = 0022;
 
-    /** In the order of their bits, the highest first. */
+    /** All permissions, ordered from the highest bit to the lowest. */
     private static final List<PosixFilePermission> ALL = List.of(PosixFilePermission.values());
 
     private Modes() {}

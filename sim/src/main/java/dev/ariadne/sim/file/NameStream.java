@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The entries that a directory had when it was opened, in order of their names. Relative operations follow a directory that is moved. */
+/**
+ * The entries that a directory had when it was opened, in order of their names. Operations on relative paths still refer to the directory
+ * after it has been moved.
+ */
 final class NameStream implements SecureDirectoryStream<Path> {
     private final FileSystemProvider provider;
     private final Path directory;

@@ -40,7 +40,7 @@ public final class OpenFile {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
-    /** Writes all bytes, with further disk calls after a short write. */
+    /** Writes all bytes. After a short write, it makes further disk calls for the rest. */
     public void write(byte[] from, int offset, int length) throws IOException {
         checkRange(from, offset, length);
         checkAllowed(mode.writable() || length == 0, "Bad file descriptor");

@@ -87,7 +87,7 @@ record OpenMode(
         }
     }
 
-    /** Returns the flags for the disk, including the permissions that are needed. */
+    /** Returns the flags for opening the file on the disk, including the flags for the required permissions. */
     Opening[] flags() {
         List<Opening> all = new ArrayList<>(opening);
         add(all, Opening.READ, readable);

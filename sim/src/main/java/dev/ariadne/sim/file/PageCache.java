@@ -24,12 +24,15 @@ import java.util.TreeMap;
 final class PageCache implements SharedMemory {
     private static final int PAGE = 4096;
 
-    /** Windows begin and end at multiples of this size, so that many small mappings need few windows. */
+    /**
+     * A window is one of this cache's own mappings. Windows begin and end at multiples of this size, so that many small
+     * mappings need few windows.
+     */
     private static final long ALIGNMENT = 1 << 20;
 
     private static final long WINDOW_MAX = 1 << 30;
 
-    /** Its length divides {@link #ALIGNMENT}. */
+    /** A block of zeros whose length divides {@link #ALIGNMENT} evenly. */
     private static final byte[] ZEROS = new byte[16 * PAGE];
 
     final DiskFile file;
@@ -55,7 +58,7 @@ final class PageCache implements SharedMemory {
         file.share(this);
     }
 
-    /** Prepares a range for a mapping. */
+    /** Loads a range of the simulated file into the cache, so that the program can map that range. */
     void load(long from, long to, boolean isWritable) throws IOException {
         Range<Long> aligned = Range.closedOpen(from & -ALIGNMENT, (to + ALIGNMENT - 1) & -ALIGNMENT);
         for (Range<Long> missing :
@@ -128,7 +131,10 @@ final class PageCache implements SharedMemory {
         }
     }
 
-    /** Whether both the file and memory have only zeros in a range. Most of a preallocated file does, such as an index of Kafka. */
+    /**
+     * Returns whether a range holds only zeros both in the file and in memory. That is true for most of a preallocated file,
+     * such as a Kafka index.
+     */
     private boolean isEmpty(long position, int length, boolean isFresh) {
         for (int offset = 0; offset < length; offset += PAGE) {
             if (!file.isHole(position + offset)) {
@@ -144,8 +150,8 @@ final class PageCache implements SharedMemory {
     }
 
     /**
-     * Passes the remaining writes on to the disk, and frees the memory. A buffer that is still used afterwards reads
-     * zeros and does not crash the JVM.
+     * Passes the remaining writes on to the disk, and frees the memory. If the program still uses a buffer afterwards,
+     * it reads zeros and the JVM does not crash.
      */
     void close() throws IOException {
         try (channel) {

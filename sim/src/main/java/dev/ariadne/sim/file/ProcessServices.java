@@ -9,7 +9,7 @@ public interface ProcessServices {
     /** The services of a thread that is not simulated. */
     ProcessServices NONE = new ProcessServices() {};
 
-    /** Runs a call outside the simulation: it reaches the real operating system, takes no simulated time and switches no threads. */
+    /** Runs a call outside the simulation. The call reaches the real operating system, takes no simulated time and switches no threads. */
     default <T> T outside(IoCall<T> call) throws IOException {
         return call.run();
     }

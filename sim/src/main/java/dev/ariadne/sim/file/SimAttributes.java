@@ -28,10 +28,10 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
     private static final List<String> POSIX = List.of("permissions", "owner", "group");
     private static final List<String> UNIX = List.of("mode", "ino", "dev", "rdev", "nlink", "uid", "gid", "ctime");
 
-    /** The type bits of a character device, which a virtual file has among its permissions. */
+    /** The file type bits of a character device. A virtual file stores them together with its permission bits. */
     static final int DEVICE = 0020000;
 
-    /** Returns whether the program has all of the given accesses: 4 to read, 2 to write and 1 to execute. */
+    /** Returns whether the program has all of the given access rights. The bits are 4 to read, 2 to write and 1 to execute. */
     boolean allows(int access) {
         if (files.isRoot && volume == Volume.DISK) {
             return (access & 1) == 0 || Modes.isExecutable(disk);

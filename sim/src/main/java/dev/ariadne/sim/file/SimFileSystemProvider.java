@@ -50,8 +50,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The default file system's provider for the programs of one machine. It interprets that file system's paths by their
- * text. {@linkplain SimFiles#isOutside Real paths} are read through the real provider, and cannot be modified.
+ * The default file system's provider for the programs of one machine. It uses only the string form of the paths that it
+ * is given. {@linkplain SimFiles#isOutside Real paths} are read through the real provider, and cannot be modified.
  */
 public final class SimFileSystemProvider extends FileSystemProvider {
     private static final String USER = "user:";
@@ -90,8 +90,8 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         return real.getPath(uri);
     }
 
-    // File operations. The inherited stream methods would use the provider of their path, which depends on the calling
-    // thread.
+    // File operations. The stream methods are overridden because the inherited ones would use their path's provider,
+    // which depends on the calling thread.
 
     @Override
     public InputStream newInputStream(Path path, OpenOption... options) throws IOException {

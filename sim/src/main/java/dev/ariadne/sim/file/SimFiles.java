@@ -75,19 +75,19 @@ public final class SimFiles {
     final Mappings mappings = new Mappings(this);
 
     /**
-     * Creates the files for a disk that has been {@linkplain #prepare prepared}.
+     * Creates the file state for a disk that has been {@linkplain #prepare prepared}.
      *
      * @param workingDirectory the absolute path against which relative paths are resolved
      * @param names generates the names of temporary files
      * @param readableOutside selects the absolute paths that are real and readable, such as those of the JDK and the
-     *     class path; they hide the disk's files at the same paths
+     *     class path; these real files hide any files at the same paths on the disk
      */
     public SimFiles(
             SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside) {
         this(disk, access, workingDirectory, names, readableOutside, ProcessServices.NONE, new SystemFiles(), true);
     }
 
-    /** Creates the files of a simulated process. */
+    /** Creates the file state of a simulated process. */
     public SimFiles(
             SimDisk disk,
             DiskAccess access,
@@ -116,10 +116,7 @@ public final class SimFiles {
         activities.recordTo(log);
     }
 
-    /**
-     * Durably creates the standard directories of a machine, if they are missing. Intended for a disk that is not
-     * attached.
-     */
+    /** Durably creates the standard directories of a machine, if they are missing. Call this while the disk is not attached. */
     public static void prepare(SimDisk disk, String workingDirectory) throws IOException {
         FileTree tree = disk.tree("/");
         for (String directory : List.of(TEMPORARY, workingDirectory)) {
@@ -143,7 +140,7 @@ public final class SimFiles {
         return all;
     }
 
-    /** Whether a path is real and may be read, but not written. */
+    /** Returns whether a path refers to a real file, which the program may read but not write. */
     public boolean isOutside(String path) {
         try {
             return readableOutside.test(absolute(path));
@@ -152,7 +149,7 @@ public final class SimFiles {
         }
     }
 
-    /** Returns the file at a path if it is not on the disk. */
+    /** Returns the real or virtual file at a path, if the path does not belong to the simulated disk. */
     @Nullable
     ExternalFile external(String path) {
         return external(path, true);
@@ -170,12 +167,12 @@ public final class SimFiles {
         }
     }
 
-    /** Returns the path of a file that is not on the disk, without links. */
+    /** Returns the path of a file that is not on the disk, with symbolic links resolved. */
     String externalPath(String path) {
         return system.resolve(absolute(path).toString(), true);
     }
 
-    /** Creates {@code /etc} or {@code /dev} on the disk if the path is one of them, so that it can hold the program's own files. */
+    /** If the path is {@code /etc} or {@code /dev}, creates that directory on the disk, so that it can hold the program's own files. */
     void materialize(String path) {
         String directory = absolute(path).toString();
         if ((directory.equals("/etc") || directory.equals("/dev"))
@@ -188,7 +185,10 @@ public final class SimFiles {
         }
     }
 
-    /** Returns a channel on a standard stream. It reads nothing, and writes to the sink unless that is null. */
+    /**
+     * Returns a channel on a standard stream. If the sink is null, the channel is an empty input. Otherwise it is an output that
+     * writes to the sink.
+     */
     public FileChannel standardChannel(@Nullable OutputStream sink) {
         Content content =
                 new DeviceContent(this, "standard stream", null, sink == null ? OutputStream.nullOutputStream() : sink);
@@ -236,7 +236,7 @@ public final class SimFiles {
         return new Accounts();
     }
 
-    /** Returns whether a path is a directory. It takes no time, and a final link on the disk is not followed. */
+    /** Returns whether a path is a directory. This takes no simulated time. On the disk, a symbolic link at the end of the path is not followed. */
     public boolean peekIsDirectory(String path) {
         ExternalFile external = external(path);
         try {
@@ -269,7 +269,7 @@ public final class SimFiles {
         });
     }
 
-    // Changes of directories, which must run inside a call of the disk.
+    // Methods that change directories. They must run inside a disk call.
 
     void createDirectory(String path, int permissions) throws IOException {
         tree.createDirectory(path, permissions);
@@ -339,7 +339,10 @@ public final class SimFiles {
         return result;
     }
 
-    /** Prepares to create or change a path, which must be on the disk. */
+    /**
+     * Throws if the path refers to a file that is not on the disk, because a program cannot create or change such a
+     * file. If the path's parent is {@code /etc} or {@code /dev}, this method creates that directory on the disk.
+     */
     void checkInside(String path) throws AccessDeniedException {
         if (external(path, false) != null) {
             throw new AccessDeniedException(path);
@@ -470,12 +473,12 @@ public final class SimFiles {
         }
     }
 
-    /** Passes the writes to a mapped buffer on to the disk, because the program has unmapped it. */
+    /** Passes the data written to a mapped buffer to the disk. Called when the program has unmapped the buffer. */
     public void unmapped(MappedByteBuffer buffer) throws IOException {
         mappings.collectAll();
     }
 
-    /** Turns all of the program's writes to mappings into unsynced file writes. */
+    /** Records all data that the program has written through mappings as unsynced file writes. */
     public void writeBackMappings() throws IOException {
         mappings.collectAll();
     }

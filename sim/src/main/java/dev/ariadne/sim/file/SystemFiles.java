@@ -39,7 +39,7 @@ public final class SystemFiles {
         text(path, () -> text);
     }
 
-    /** Adds a character device. The source fills the buffer of each read; without a source, reads find the end of the file. */
+    /** Adds a character device. The source fills the buffer of each read. If the source is null, reads return end-of-file. */
     public void device(String path, @Nullable Consumer<byte[]> source, OutputStream sink) {
         entries.put(
                 path, new Entry(SimAttributes.DEVICE | 0666, files -> new DeviceContent(files, path, source, sink)));

@@ -82,7 +82,7 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
         files.checkInside(path);
     }
 
-    /** Returns the attributes that a comma-separated list names. */
+    /** Returns the attributes whose names are in the given comma-separated list. */
     Map<String, Object> named(String names) throws IOException {
         List<String> wanted = List.of(names.split(",", -1));
         Map<String, Object> found = new LinkedHashMap<>();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Generates graceful stops and late starts, which are routine in operation. */
+/** Generates graceful stops and late starts, which are routine events in production. */
 final class Absences {
     /** The minimum number of stops and restarts in a run, so that they can occur in different orders. */
     private static final int STEPS_MIN = 4;
@@ -16,8 +16,8 @@ final class Absences {
     private Absences() {}
 
     /**
-     * Returns a random walk in which each step stops a member or restarts one. A majority stays up, except that a target such as the leader
-     * may be stopped in addition.
+     * Returns a random sequence of steps, each of which stops or restarts one member. These steps keep a majority up, but an additional
+     * fault may also stop a target such as the leader.
      */
     static List<TimedFault> stops(List<Integer> nodes, FaultLimits limits, long from, Draws draws) {
         int awayMax = Math.max(1, (nodes.size() - 1) / 2);

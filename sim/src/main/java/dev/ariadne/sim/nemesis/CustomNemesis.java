@@ -15,7 +15,7 @@ final class CustomNemesis {
     private final Map<String, CustomFault> defined = new TreeMap<>();
     private final Map<Integer, Machine> machines = new TreeMap<>();
 
-    /** The actions that end the faults now in force. */
+    /** The actions that end the currently active faults. */
     private final List<Runnable> endings = new ArrayList<>();
 
     CustomNemesis(Agenda agenda) {
@@ -27,7 +27,7 @@ final class CustomNemesis {
         targets.forEach(machine -> machines.put(machine.id(), machine));
     }
 
-    /** Begins the fault if it is a custom one, and returns whether it is. */
+    /** If the fault is a custom fault, begins it and returns true. Otherwise returns false. */
     boolean begin(FaultCase it) {
         if (!(it.fault instanceof Fault.Custom f)) {
             return false;

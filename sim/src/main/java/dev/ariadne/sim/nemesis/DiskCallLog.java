@@ -6,16 +6,19 @@ import dev.ariadne.sim.process.Supervisor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists the disk calls at which a {@link Fault.CrashInCall} can be aimed: those that servers made while the test allowed faults. */
+/** Lists the disk calls that a {@link Fault.CrashInCall} can target. These are the calls that servers made while the test allowed faults. */
 @Internal
 public final class DiskCallLog {
-    /** A read changes nothing, so a crash in it is the same as a crash at the next other call. */
+    /**
+     * The kinds of calls to list. Reads are omitted because they change nothing, so a crash during a read is equivalent
+     * to a crash at the next call of another kind.
+     */
     private static final List<DiskCall> KINDS = List.of(DiskCall.WRITE, DiskCall.SYNC, DiskCall.META);
 
-    /** The call of a kind that has the given number, counted on one node from a time on. */
+    /** Identifies the {@code count}-th disk call of the given kind on one node, counted from the time {@code from}. */
     public record Call(int node, DiskCall kind, long from, int count) {}
 
-    /** The calls of one kind and node in one period of faults, as a range of the disk's counter. */
+    /** The calls of one kind that one node made during one period of faults, stored as a range of the disk's call counter. */
     private static final class Period {
         final Call first;
         final long begin;
@@ -34,7 +37,7 @@ public final class DiskCallLog {
         this.supervisor = supervisor;
     }
 
-    /** Begins a period in which the given nodes may crash, unless one is open. */
+    /** Begins a period in which the given nodes may crash, unless a period is already open. */
     public void open(long now, List<Integer> nodes) {
         if (periods.stream().anyMatch(period -> period.end < 0)) {
             return;

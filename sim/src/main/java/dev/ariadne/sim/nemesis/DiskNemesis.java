@@ -19,7 +19,7 @@ final class DiskNemesis {
         this.supervisor = supervisor;
     }
 
-    /** Declares the fault for the given time if it affects disk calls, and returns whether it does. */
+    /** If the fault affects disk calls, declares it to the disk for the given time and returns true. Otherwise returns false. */
     boolean declare(long at, FaultCase it) {
         DiskFault declared = declare(at, it.fault);
         if (declared != null) {
@@ -43,7 +43,7 @@ final class DiskNemesis {
         return null;
     }
 
-    /** Begins the fault if it corrupts the disk, and returns whether it does. */
+    /** If the fault corrupts the disk, begins it and returns true. Otherwise returns false. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.BitRot f) {

@@ -11,7 +11,7 @@ package dev.ariadne.sim.nemesis;
 public record Effect(long planned, long begun, long felt, long spared) {
     public static final Effect NONE = new Effect(0, 0, 0, 0);
 
-    /** Returns the sum of both counts, for example over a batch of runs. */
+    /** Returns the sum of these counts and the given counts, for example to total a batch of runs. */
     public Effect plus(Effect other) {
         return new Effect(planned + other.planned, begun + other.begun, felt + other.felt, spared + other.spared);
     }

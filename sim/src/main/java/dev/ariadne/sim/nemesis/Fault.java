@@ -18,8 +18,9 @@ public sealed interface Fault {
     }
 
     /**
-     * Crashes a node inside its {@code count}-th disk call of a kind from now on, and restarts it {@code downNanos} later. {@code perMille} is
-     * the position within the call; a value above 1000 lies after its end. The fault has no effect if the process stops first.
+     * Crashes a node inside its {@code count}-th disk call of the given kind, counted from the start of the fault, and restarts it
+     * {@code downNanos} later. {@code perMille} is the position of the crash within the call, in thousandths of its duration. A value
+     * above 1000 lies after the end of the call. The fault has no effect if the process stops first.
      */
     record CrashInCall(
             int node, DiskCall call, int count, int perMille, dev.ariadne.sim.disk.Crash kind, long downNanos)
@@ -33,8 +34,8 @@ public sealed interface Fault {
     }
 
     /**
-     * Stops a node gracefully, and restarts it {@code downNanos} later. A process that is still running then, or that cannot stop gracefully,
-     * is killed.
+     * Stops a node gracefully, and restarts it {@code downNanos} later. The process is killed if it is still running at that time, or if it
+     * cannot stop gracefully.
      */
     record Stop(int node, long downNanos) implements Fault {
         public Stop {
@@ -106,12 +107,13 @@ public sealed interface Fault {
     }
 
     /**
-     * Holds the messages to the node that the {@linkplain Targets target} names, and shortly afterwards also those from it. All are delivered
-     * after the target has moved to another node. The fault has no effect if the target names no node.
+     * Holds back the messages to the node that the {@linkplain Targets target} names, and shortly afterwards also the messages from that
+     * node. All held messages are delivered after another node has taken over the target role. The fault has no effect if the target names no
+     * node.
      *
      * @param heardNanos how long messages from the node still arrive
-     * @param thenNanos how long the fault lasts after the target has moved
-     * @param nanos how long the fault lasts if the target never moves
+     * @param thenNanos how long the fault lasts after another node has taken over the role
+     * @param nanos how long the fault lasts if no other node takes over the role
      */
     record Hang(String target, long heardNanos, long thenNanos, long nanos) implements Fault {
         public Hang {
@@ -122,7 +124,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Holds the messages in the given directions on arrival, and delivers them in order at the end. */
+    /** Holds back the messages that arrive in the given directions, and delivers them in order when the fault ends. */
     record Clog(List<Direction> links, long nanos) implements Fault {
         public Clog {
             links = List.copyOf(links);
@@ -155,7 +157,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The first {@code times} disk calls of a kind fail. */
+    /** Makes the first {@code times} disk calls of the given kind fail. */
     record FailDisk(int node, DiskCall call, int times, long nanos) implements Fault {
         public FailDisk {
             checkNode(node);
@@ -165,7 +167,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Makes disk calls take {@code factor} times as long. If several overlap, the largest factor applies. */
+    /** Makes disk calls take {@code factor} times as long. If several such faults overlap, the largest factor applies. */
     record SlowDisk(int node, int factor, long nanos) implements Fault {
         public SlowDisk {
             checkNode(node);
@@ -202,7 +204,10 @@ public sealed interface Fault {
         }
     }
 
-    /** Changes one byte in each of some synced sectors. A {@link FaultAtlas} may forbid this fault and the next three. */
+    /**
+     * Changes one byte in each of the given number of synced sectors. A {@link FaultAtlas} may forbid this fault, and
+     * also {@link MisdirectedWrite}, {@link MisdirectedReads} and {@link Wipe}.
+     */
     record BitRot(int node, int sectors) implements Fault {
         public BitRot {
             checkNode(node);
@@ -217,7 +222,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The first {@code times} reads of a synced sector return the contents of another. */
+    /** The first {@code times} reads of a synced sector return the contents of another sector. */
     record MisdirectedReads(int node, int times, long nanos) implements Fault {
         public MisdirectedReads {
             checkNode(node);
@@ -235,8 +240,8 @@ public sealed interface Fault {
     }
 
     /**
-     * Makes actors take {@code factor} times as long to start a job, and each event occupy the process for {@code eventNanos}. A later fault
-     * of this kind replaces it.
+     * Makes actors take {@code factor} times as long to start a job, and makes each event occupy the process for {@code eventNanos}. A later
+     * fault of this kind replaces it.
      */
     record SlowCpu(int node, int factor, long eventNanos, long nanos) implements Fault {
         public SlowCpu {
@@ -263,8 +268,8 @@ public sealed interface Fault {
     }
 
     /**
-     * Crashes a node, and again at position {@code perMille} of the {@code count}-th disk call of its next boot. A restart follows each crash
-     * after {@code downNanos}. The second crash is skipped if the boot makes fewer calls.
+     * Crashes a node, and crashes it again at position {@code perMille} of the {@code count}-th disk call of its next boot. A restart follows
+     * each crash after {@code downNanos}. The second crash is skipped if the boot makes fewer calls.
      */
     record CrashInRecovery(int node, int count, int perMille, dev.ariadne.sim.disk.Crash kind, long downNanos)
             implements Fault {
@@ -310,8 +315,8 @@ public sealed interface Fault {
     }
 
     /**
-     * Injects another fault when a thread of a machine passes a code site for the {@code nth} time from now on. The fault begins before the
-     * instruction at the site takes effect.
+     * Injects another fault when a thread of a machine passes a code site for the {@code nth} time, counted from the time of this plan
+     * line. The injected fault begins before the instruction at the site takes effect.
      */
     record AtSite(int node, String site, long nth, Fault fault) implements Fault {
         public AtSite {
@@ -328,8 +333,8 @@ public sealed interface Fault {
     }
 
     /**
-     * Holds the thread that passes a code site for the machine's {@code nth} time in the run. A hold of 0 only lets other threads run first. Its
-     * time in a plan is always 0, like that of a {@link WakeUp}.
+     * Suspends the thread that makes the machine's {@code nth} pass through a code site, counted from the start of the run. A duration of 0 only
+     * lets other threads run first. The time of this line in a plan is always 0, as it is for a {@link WakeUp}.
      */
     record Hold(int node, String site, long nth, long nanos) implements Fault {
         public Hold {
@@ -338,7 +343,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Ends the machine's {@code nth} wait at a code site spuriously. */
+    /** Causes a spurious wake-up in the machine's {@code nth} wait at a code site. */
     record WakeUp(int node, String site, long nth) implements Fault {
         public WakeUp {
             checkSite(node, site, nth);

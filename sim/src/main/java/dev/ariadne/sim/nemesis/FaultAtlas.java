@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Limits disk corruption to what a replicated system can survive: a majority of every voter group must keep an intact disk. Then every
- * committed entry has an intact copy, and the intact nodes can make progress alone. The nemesis consults the atlas when a fault begins,
- * because groups change, and overwriting or replacing a disk removes its corruption.
+ * committed entry has an intact copy, and the intact nodes can make progress without the other nodes. The nemesis consults the atlas
+ * when a fault begins, because groups change over time, and because overwriting or replacing a disk removes its corruption.
  */
 public final class FaultAtlas {
     private final Supervisor supervisor;

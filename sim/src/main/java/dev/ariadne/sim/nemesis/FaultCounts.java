@@ -12,8 +12,8 @@ final class FaultCounts {
     private final SortedMap<String, List<FaultCase>> cases = new TreeMap<>();
 
     /**
-     * Returns the main plan line of a generated fault that has several lines. The other lines prepare for that line or
-     * follow it up.
+     * Returns the main line of a generated fault that consists of several plan lines. The other lines prepare for the
+     * main line or follow up on it.
      */
     static TimedFault principal(String kind, List<TimedFault> lines) {
         boolean isPrepared = kind.equals(FaultKind.RESET.name()) || kind.equals(FaultKind.CRASH_IN_RECOVERY.name());

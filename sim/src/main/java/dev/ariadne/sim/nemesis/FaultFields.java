@@ -47,7 +47,7 @@ final class FaultFields {
                 .collect(Collectors.joining());
     }
 
-    // Written.
+    // Methods for writing fields.
 
     FaultFields put(String key, Object value) {
         values.put(key, value.toString());
@@ -82,7 +82,7 @@ final class FaultFields {
                         .collect(Collectors.joining("|")));
     }
 
-    // Read.
+    // Methods for reading fields.
 
     private <T> T take(String key, String expected, Function<String, T> parse) {
         String value = values.remove(key);

@@ -89,7 +89,7 @@ final class FaultGenerator {
         };
     }
 
-    /** Half of the outages are spread evenly up to the limit, so that they outlast timeouts. The others are mostly short. */
+    /** Half of the outages have a uniformly random length up to the limit, so that they can outlast timeouts. The other outages are mostly short. */
     private long outage(Draws draws) {
         long limit = faults.outageMaxNanos() >>> (draws.nextBoolean() ? 0 : draws.nextInt(1, 10));
         return 1 + draws.nextLong(limit);
@@ -106,8 +106,8 @@ final class FaultGenerator {
     }
 
     /**
-     * Separates some victims from the other servers. A client joins either side, or keeps its links to both, because a stale leader shows only
-     * if a client can still reach it.
+     * Separates some victims from the other servers. Each client either joins one side or keeps its links to both sides. The second case
+     * matters because a stale leader is detectable only if a client can still reach it.
      */
     private Fault partition(long nanos, Draws draws) {
         int first = any(scope.victims(), draws);

@@ -4,7 +4,7 @@ package dev.ariadne.sim.nemesis;
 public enum FaultKind {
     /** Kills one process or cuts its machine's power, at any moment, and restarts it later. */
     CRASH,
-    /** Crashes a process inside a disk call, or shortly after one. */
+    /** Crashes a process inside a disk call, or shortly after such a call. */
     CRASH_IN_CALL,
     /** Suspends a process, as a long garbage collection does. */
     PAUSE,
@@ -22,7 +22,7 @@ public enum FaultKind {
     DRIFT,
     /** Freezes a node's clocks, or moves them forward. */
     CLOCK_JUMP,
-    /** Moves a wall clock forward or back. Only machines have one. */
+    /** Moves a wall clock forward or back. Only machines have a wall clock. */
     WALL_CLOCK,
     /** Isolates one node or a minority, or forms a ring of majorities, a bridge or a one-way partition. */
     PARTITION_SHAPE,
@@ -58,15 +58,15 @@ public enum FaultKind {
     POWER_LOSS,
     /** Kills and restarts the servers one after another. */
     ROLLING_RESTART,
-    /** Crashes a process, and again during its recovery. */
+    /** Crashes a process, and crashes it again during its recovery. */
     CRASH_IN_RECOVERY,
     /** Stops a process gracefully for a long time, so that it has much to catch up on. */
     STOP,
     /** Starts the processes at different times. */
     LATE_START,
     /**
-     * Delays messages for longer than any other outage, and then delivers them all. It affects one link, or all links of the node with a role
-     * until another node takes that role.
+     * Delays messages for longer than any other outage, and then delivers them all. The fault affects either one link, or all links of the
+     * node that has a role such as the leader. In the second case, it ends early if another node takes over that role.
      */
     HANG;
 

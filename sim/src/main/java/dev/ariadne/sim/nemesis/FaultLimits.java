@@ -38,7 +38,7 @@ public record FaultLimits(
             .filter(kind -> kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
             .toList();
 
-    /** With more kinds than this, {@link #focused} gives some seeds only a few. */
+    /** If the limits have more kinds than this number, {@link #focused} restricts some seeds to a few kinds. */
     private static final int MANY = 8;
 
     public FaultLimits {
@@ -118,8 +118,9 @@ public record FaultLimits(
     }
 
     /**
-     * Returns the default limits: most kinds that do not corrupt disks, each every 0.2 to 5 s on average, lasting at most 2 s, with a clock
-     * drift of at most 1 %. On machines, {@link dev.ariadne.sim.harness.Sim#faults(FaultLimits)} adds the kinds of {@link #onMachines}.
+     * Returns the default limits, which include most of the kinds that do not corrupt disks. Each kind occurs every 0.2 to 5 s on average,
+     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@link dev.ariadne.sim.harness.Sim#faults(FaultLimits)} adds
+     * the kinds of {@link #onMachines}.
      */
     public static FaultLimits upTo(long untilNanos) {
         return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000);
@@ -140,9 +141,9 @@ public record FaultLimits(
     }
 
     /**
-     * Returns the limits for one seed. If there are many kinds, every second seed gets only graceful stops, or one to
-     * four random kinds. Some bugs appear only if no other fault interferes, for example when a member falls far behind
-     * and then becomes the leader.
+     * Returns the limits for one seed. If there are many kinds, half of the seeds are restricted either to graceful
+     * stops or to between one and four random kinds. Some bugs appear only if no other fault interferes, for example
+     * when a member falls far behind and then becomes the leader.
      */
     public FaultLimits focused(long seed) {
         Draws draws = Draws.of(seed, "mix.focus");

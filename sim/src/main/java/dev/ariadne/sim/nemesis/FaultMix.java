@@ -46,10 +46,10 @@ public final class FaultMix {
 
     private static final long MILLI = 1_000_000;
 
-    /** A hang lasts 2^n times the longest outage, for a random n below this number. */
+    /** A hang lasts 2^n times as long as the longest outage, where n is a random number below this constant. */
     private static final int HANG_OUTAGES_LOG = 4;
 
-    /** Outages are the longest one divided by 2^n, for a random n below this number. */
+    /** An outage lasts as long as the longest outage divided by 2^n, where n is a random number below this constant. */
     private static final int OUTAGE_OCTAVES = 10;
 
     private final List<Integer> nodes;
@@ -281,7 +281,7 @@ public final class FaultMix {
         return draws.nextBoolean() ? List.of(there) : List.of(there, new Direction(other, one));
     }
 
-    /** Hangs the node that a target names, or else the link between two nodes. */
+    /** Returns a fault that hangs either the node that a target names or the link between two nodes. */
     private Fault hang(int node, int other, Draws draws) {
         long nanos = limits.outageMaxNanos() << draws.nextInt(HANG_OUTAGES_LOG);
         if (!limits.targets().isEmpty() && draws.nextBoolean()) {

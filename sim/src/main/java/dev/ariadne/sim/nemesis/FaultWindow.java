@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  * Decides when the {@link Faults} of one {@code Sim.run} begin. This class is internal.
  *
  * <p>The time that the clients will need is not known in advance, and can be milliseconds or minutes. So there are two triggers. A timer
- * spreads faults over the whole window. A counter starts a fault shortly after a client's request, while that request is in flight; its
- * interval doubles each time, so that short and long workloads both get a few such faults.
+ * spreads faults over the whole window. A request counter starts a fault shortly after a client's request, while that request is in
+ * flight. The number of requests between two such faults doubles each time, so that short and long workloads both get a few of them.
  *
  * <p>The plan records each fault with its absolute time. A replay hands the faults to the nemesis at the same moments as the original run.
  */
 @Internal
 public final class FaultWindow {
-    /** The first request that triggers a fault is among the first 2^n, for a random n below this number. */
+    /** The first request that triggers a fault is one of the first 2^n requests, where n is a random number below this constant. */
     private static final int FIRST_REQUEST_OCTAVES = 7;
 
-    /** A fault follows its request by up to 10 µs times 2^n, for a random n below this number. */
+    /** A fault begins up to 10 µs times 2^n after its request, where n is a random number below this constant. */
     private static final int DELAY_OCTAVES = 11;
 
     /** The name under which faults at code sites are counted. */
@@ -50,7 +50,7 @@ public final class FaultWindow {
     private final Draws draws;
     private final long endNanos;
 
-    /** The kinds of this seed. They take turns, so that each occurs early. */
+    /** The fault kinds of this seed. They are used in rotation, so that each kind occurs early in the run. */
     private final List<String> rotation = new ArrayList<>();
 
     private BooleanSupplier isActive = () -> false;
@@ -118,7 +118,10 @@ public final class FaultWindow {
         return endNanos;
     }
 
-    /** Adds to each generated fault the one that the function returns, which waits for a code site until the window closes. */
+    /**
+     * Sets a function that can derive an additional fault from each generated fault. The additional fault waits for a
+     * thread to pass a code site, and expires when the window closes.
+     */
     public void aimWith(Function<Fault, Optional<Fault>> atSite) {
         aim = atSite;
     }

@@ -59,7 +59,7 @@ public final class Faults {
         return with(copy -> copy.window = positive("during", time));
     }
 
-    /** Limits the length of one crash, pause or partition. The default is half of {@link #during}, and at most 10 seconds. */
+    /** Limits the length of one crash, pause or partition. The default is half of the time given to {@link #during}, but at most 10 seconds. */
     public Faults lasting(Duration atMost) {
         return with(copy -> copy.outageMax = positive("lasting", atMost));
     }
@@ -69,7 +69,7 @@ public final class Faults {
         return with(copy -> copy.interval = positive("every", mean));
     }
 
-    /** Gives each seed a random subset of the kinds. With many kinds, this finds bugs that show only while all else is quiet. */
+    /** Gives each seed a random subset of the kinds. With many kinds, this finds bugs that appear only if no other fault interferes. */
     public Faults swarm() {
         return with(copy -> copy.isSwarm = true);
     }
@@ -88,7 +88,7 @@ public final class Faults {
     /**
      * Names a role, such as the leader, for {@link FaultKind#ISOLATION} and {@link FaultKind#HANG}.
      *
-     * @param holder returns the machine that has the role when the fault begins, or null if none has
+     * @param holder returns the machine that has the role when the fault begins, or null if no machine has the role
      */
     public Faults targeting(String role, Supplier<@Nullable Machine> holder) {
         Plan.checkWord(role);

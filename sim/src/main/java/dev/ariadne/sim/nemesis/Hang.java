@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Holds the messages to a node, and soon also those from it. When the fault ends, the node receives outdated responses
- * to its earlier requests. A deposed leader may mistake them for proof that it still has a quorum.
+ * Holds back the messages to a node, and shortly afterwards also the messages from that node. When the fault ends, the
+ * node receives outdated responses to its earlier requests. A deposed leader may mistake them for proof that it still
+ * has a quorum.
  */
 final class Hang {
     /** The interval at which the fault checks whether another node has taken over the role. */

@@ -9,7 +9,7 @@ public interface MachineFault {
 
     Machine machine();
 
-    /** Begins the fault. It is counted only if the machine runs {@code onEffect}. */
+    /** Begins the fault. The fault is counted only if the machine calls {@code onEffect}. */
     void begin(Runnable onEffect);
 
     /** Ends the fault that was begun with the given {@code onEffect}. */

@@ -56,7 +56,7 @@ public final class Nemesis {
         network.quality(usual);
     }
 
-    /** Sets the quality that all links have now, and whenever no network fault is active. */
+    /** Sets the usual quality, which all links have from now on whenever no network fault is active. */
     public void usual(LinkQuality quality) {
         usual = quality;
         network.quality(quality);
@@ -67,13 +67,13 @@ public final class Nemesis {
         atlas = permits;
     }
 
-    /** Sets the schedule of the run's machines. Without this call, lines that name a code site have no effect. */
+    /** Sets the schedule of the run's machines. Without this call, plan lines that name a code site have no effect. */
     @Internal
     public void aimWith(Schedule ofMachines) {
         schedule = ofMachines;
     }
 
-    /** Sets how targets such as "leader" are resolved. Without this call, they name no node. */
+    /** Sets how targets such as "leader" are resolved. Without this call, no target resolves to a node. */
     public void resolveWith(Targets targets) {
         ofNetwork.resolveWith(targets);
         ofProcesses.resolveWith(targets);
@@ -88,7 +88,7 @@ public final class Nemesis {
         return generate(world.seed(), limits, onMachines, warnings);
     }
 
-    /** Like {@link #generate(FaultLimits, boolean, Consumer)}, with another seed than that of the world. */
+    /** Like {@link #generate(FaultLimits, boolean, Consumer)}, but uses the given seed instead of the world's seed. */
     public List<TimedFault> generate(long seed, FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
         FaultLimits possible = onMachines ? limits.onMachines() : limits;
         for (FaultKind kind : possible.kinds()) {
@@ -119,7 +119,8 @@ public final class Nemesis {
     /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
     void schedule(@Nullable String kind, TimedFault timed) {
         if (Switches.isSwitch(timed)) {
-            // A switch is not an event, so that a planned schedule has the hash of the run that recorded it.
+            // A thread switch is not scheduled as an event, so that replaying a planned schedule gives the same hash as
+            // the run that recorded it.
             if (schedule != null) {
                 schedule.plan(Switches.fromLine(timed.fault()));
             }
@@ -172,7 +173,7 @@ public final class Nemesis {
 
     /**
      * {@linkplain #heal Heals} only the given processes, the links among them, and their links to endpoints that are not processes. The
-     * current faults of all other processes become permanent, and no new ones begin.
+     * current faults of all other processes become permanent, and no new faults begin.
      */
     public void healWithin(List<Integer> core) {
         end(core, nodes().stream().filter(id -> !core.contains(id)).toList());
@@ -203,7 +204,7 @@ public final class Nemesis {
         agenda.after(KEEP_UP_NANOS, () -> keepUp(core));
     }
 
-    /** Returns the effects of all faults so far, by the name that their kind has in a plan. */
+    /** Returns the effects of all faults so far, keyed by the name that each kind of fault has in a plan. */
     public SortedMap<String, Effect> effects() {
         TreeMap<String, Effect> effects = new TreeMap<>();
         for (FaultCase it : cases) {

@@ -22,10 +22,10 @@ final class NetworkNemesis {
     /** The quality to which links return after a fault. */
     private final Supplier<LinkQuality> usual;
 
-    /** The number of the latest quality change. Only the end of that change restores the usual quality. */
+    /** The sequence number of the latest quality change. When an earlier change ends, it does not restore the usual quality. */
     private int qualityChanges;
 
-    /** The number of the latest quality change of each link. */
+    /** The sequence number of the latest quality change for each link. */
     private final Map<String, Integer> linkChanges = new TreeMap<>();
 
     private Targets targets = word -> OptionalInt.empty();
@@ -41,7 +41,7 @@ final class NetworkNemesis {
         targets = words;
     }
 
-    /** Begins the fault if it is a network fault, and returns whether it is. */
+    /** If the fault is a network fault, begins it and returns true. Otherwise returns false. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.Partition f) {
@@ -139,7 +139,7 @@ final class NetworkNemesis {
         });
     }
 
-    /** Returns a counter of the messages that the given quality treats differently from the usual one. */
+    /** Returns a counter of the messages that the given quality treats differently than the usual quality does. */
     private ToLongFunction<NetworkCounters> changes(LinkQuality quality) {
         LinkQuality before = usual.get();
         boolean isSlower =

@@ -28,7 +28,7 @@ final class PartitionShapes {
 
     /**
      * Each node receives messages from a different majority that includes itself (Jepsen's majorities ring). With two nodes, a majority would
-     * be both, so they are separated instead.
+     * include both nodes, so the fault separates them instead.
      */
     static Fault ring(List<Integer> order, long nanos) {
         int size = order.size();
@@ -45,7 +45,7 @@ final class PartitionShapes {
         return new Fault.Cut(cut, nanos);
     }
 
-    /** Separates two halves that can both reach the first node. Two nodes are simply separated. */
+    /** Separates the nodes into two halves, both of which can still reach the first node. If there are only two nodes, it separates them. */
     static Fault bridge(List<Integer> order, long nanos) {
         int first = order.size() == 2 ? 0 : 1;
         int middle = (order.size() + first) / 2;

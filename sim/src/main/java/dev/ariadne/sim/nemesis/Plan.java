@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A run as data. With the same code, the same plan gives the same run.
+ * Describes a run as data. With the same code, the same plan gives the same run.
  *
  * @param scenario the name of the scenario or test
  * @param seed determines all random choices during the run

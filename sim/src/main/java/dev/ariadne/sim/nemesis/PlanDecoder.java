@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 final class PlanDecoder {
     private static final int MIB = 1 << 20;
 
-    /** A parsed plan takes up to 16 times the size of its text, and the run needs memory too. */
+    /** A parsed plan takes up to 16 times as much memory as its text, and the run needs memory too. */
     private static final int HEAP_BYTES_PER_PLAN_BYTE = 32;
 
     private static final int MAX_MIB = 1024;

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * end
  * </pre>
  *
- * <p>Times are in nanoseconds. Faults must be in time order, and so must operations and reseeds, but they may be interleaved. The final
- * {@code end} shows that the file was not truncated. The reader ignores empty lines, lines that begin with {@code #}, extra spaces and
- * tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
+ * <p>Times are in nanoseconds. Faults must be in time order, and so must operations and reseeds, but lines of these three types may be
+ * interleaved. The final {@code end} shows that the file was not truncated. The reader ignores empty lines, lines that begin with
+ * {@code #}, extra spaces and tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
     private static final String HEADER = "ariadne-plan 1";
@@ -114,7 +114,7 @@ public final class PlanText {
             }
         }
 
-        /** Causes quote the input, which may be a binary file or one very long line. */
+        /** Makes an error's cause printable and short. The cause quotes the input, which may be a binary file or one very long line. */
         private static String printable(String cause) {
             String start = cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "..." : cause;
             return start.replaceAll("[\\p{Cc}\\p{Cf}]", "?");

@@ -20,7 +20,7 @@ final class ProcessNemesis {
     /** Crashes that wait for the next boot, by node. */
     private final Map<Integer, FaultCase> inRecovery = new TreeMap<>();
 
-    /** The number of the latest clock or speed change of each node. Only the end of that change restores the node. */
+    /** The sequence number of the latest clock or speed change for each node. When an earlier change ends, it does not restore the node. */
     private final Map<Integer, Integer> clockChanges = new TreeMap<>();
 
     private final Map<Integer, Integer> speedChanges = new TreeMap<>();
@@ -37,7 +37,7 @@ final class ProcessNemesis {
         targets = words;
     }
 
-    /** Arms the fault from the given time on if it is a crash inside a disk call, and returns whether it is. */
+    /** If the fault is a crash inside a disk call, arms it from the given time on and returns true. Otherwise returns false. */
     boolean declare(long at, FaultCase it) {
         if (!(it.fault instanceof Fault.CrashInCall f)) {
             return false;
@@ -49,7 +49,7 @@ final class ProcessNemesis {
         return true;
     }
 
-    /** Begins the fault if it is a process or clock fault, and returns whether it is. */
+    /** If the fault is a process or clock fault, begins it and returns true. Otherwise returns false. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
         if (fault instanceof Fault.Crash f) {

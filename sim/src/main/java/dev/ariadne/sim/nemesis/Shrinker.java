@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Shrinks a failing plan by delta debugging: it removes operations, faults, knobs and reseeds, first many at a time and then fewer, as long as the rest
- * still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). Random streams are keyed by purpose, so
- * removing one part changes little else. A removed knob takes its default value.
+ * Shrinks a failing plan by delta debugging: it removes operations, faults, knobs and reseeds, first many at a time and then fewer, as long as the
+ * remaining plan still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). Random streams are keyed by purpose,
+ * so removing one part changes little else. A removed knob takes its default value.
  *
- * <p>Unless the trials run out, removing any single part of the result makes the failure disappear.
+ * <p>Unless the limit on trials is reached first, the result is minimal: removing any single part of it makes the failure disappear.
  */
 @Internal
 public final class Shrinker {
@@ -78,7 +78,7 @@ public final class Shrinker {
         return plan;
     }
 
-    /** Removes every part without which the plan still fails. */
+    /** Removes every part that the plan does not need in order to fail. */
     private Plan pass(Plan plan) {
         Attempt attempt = Attempt.first(plan);
         boolean failed = false;
@@ -139,7 +139,10 @@ public final class Shrinker {
             };
         }
 
-        /** The file system and the scheduling always stay: without their knobs, a plan would run under the rules of older versions. */
+        /**
+         * Returns the knobs that may be removed. The knobs for the file system and for scheduling always stay, because a plan
+         * without them would run under the rules of older versions.
+         */
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
                     .filter(name -> !name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB))

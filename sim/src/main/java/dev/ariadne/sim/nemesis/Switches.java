@@ -31,7 +31,7 @@ public final class Switches {
         return plan.faults().stream().filter(line -> !isSwitch(line)).toList();
     }
 
-    /** Returns a plan whose threads switch only at the given lines. */
+    /** Returns a plan in which threads switch only as the given plan lines specify. */
     public static Plan withOnly(Plan plan, List<TimedFault> switches) {
         TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
         knobs.put(Scheduling.KNOB, Scheduling.PLANNED.label());
@@ -41,8 +41,8 @@ public final class Switches {
     }
 
     /**
-     * Returns plans that list the switches of a run instead of generating them: first without the preemptions, which are many and rarely all
-     * needed, and then with them.
+     * Returns plans that list the thread switches of a run explicitly instead of generating them. The first plan omits the preemptions,
+     * because there are many and they are rarely all needed. The next plan includes them.
      */
     public static List<Plan> expansions(Plan plan, List<Switch> switches) {
         return Stream.of(switches.stream().filter(made -> made.nanos() != 0), switches.stream())

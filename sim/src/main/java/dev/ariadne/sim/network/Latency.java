@@ -48,7 +48,8 @@ public sealed interface Latency {
     }
 
     /**
-     * A bounded Pareto distribution: a fixed fraction of the messages that exceed some delay also exceed twice that delay.
+     * A bounded Pareto distribution. Of the messages whose delay exceeds any given value, a fixed fraction also exceeds
+     * twice that value.
      *
      * @param alpha how fast the tail decays; at 1 or less, the tail dominates the mean
      */

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction between two endpoints. Every message consumes one number from each random stream, even if no fault uses it, so the n-th
- * message on a link gets the same random numbers under any faults.
+ * A one-way link between two endpoints. Every message consumes one number from each random stream, even if no fault uses it, so the
+ * n-th message on a link gets the same random numbers under any faults.
  */
 final class Link {
     private static final long SECOND = 1_000_000_000;
@@ -37,7 +37,7 @@ final class Link {
     /** Whether the delivery of the first held message is scheduled. */
     boolean releasing;
 
-    /** Incremented by every reset. Messages sent under an earlier value are dropped. */
+    /** The number of resets of this link. A message that was sent before the latest reset is dropped. */
     int connection;
 
     // Counters, see NetworkCounters.
@@ -101,7 +101,10 @@ final class Link {
         return busyUntil;
     }
 
-    /** Returns a message's arrival time, which is later than the given time if the link must preserve order. */
+    /**
+     * Returns the arrival time of a message that is due at the given time. The result can be later than that time if
+     * the link must preserve the order of messages.
+     */
     long arrival(long time) {
         if (!quality.inOrder()) {
             return time;

@@ -4,13 +4,13 @@ package dev.ariadne.sim.network;
  * Counts messages by outcome, for one direction of a link or for the whole network. A duplicate is counted in {@code duplicated} and again
  * under its final outcome.
  *
- * @param corrupted had a byte changed; also counted under their final outcome
- * @param lost dropped by random loss
- * @param overflowed did not fit into the queue of a link with limited bandwidth
- * @param held held by a clogged link; also counted under their final outcome
- * @param cutOff dropped because the link was cut when they were sent or when they would have arrived
- * @param reset in flight when the connection was reset
- * @param unreceived arrived at an endpoint without a receiver
+ * @param corrupted messages that had a byte changed; also counted under their final outcome
+ * @param lost messages dropped by random loss
+ * @param overflowed messages that did not fit into the queue of a link with limited bandwidth
+ * @param held messages held by a clogged link; also counted under their final outcome
+ * @param cutOff messages dropped because the link was cut when they were sent or when they would have arrived
+ * @param reset messages that were in flight when the connection was reset
+ * @param unreceived messages that arrived at an endpoint without a receiver
  */
 public record NetworkCounters(
         long sent,

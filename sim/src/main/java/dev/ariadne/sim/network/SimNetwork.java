@@ -27,7 +27,10 @@ public final class SimNetwork {
     private LinkQuality defaultQuality = LinkQuality.GOOD;
     private @Nullable Function<byte[], String> describe;
 
-    /** Selects the endpoints of the last {@link #restore}. Links between them use the restored quality, and other links use the default. */
+    /**
+     * Matches the endpoints that the last call of {@link #restore} applied to. Links between those endpoints use the restored quality,
+     * and other links use the default.
+     */
     private IntPredicate restored = end -> false;
 
     private LinkQuality restoredQuality = LinkQuality.GOOD;
@@ -60,8 +63,8 @@ public final class SimNetwork {
     }
 
     /**
-     * Calls a listener with a machine's number whenever its program sends a request. A request is a datagram, or the first data that the
-     * program writes on a TCP connection after it has opened the connection or read from it. Writes on accepted connections are not requests.
+     * Calls a listener with a machine's number whenever its program sends a request. A request is a datagram, or the first write on a TCP
+     * connection since the program opened that connection or last read from it. Writes on accepted connections are not requests.
      *
      * <p>The listener runs on the sending thread, just after the data was handed to the network stack. It may schedule events, but must not
      * block or crash a process. Listening does not change the run's hash.
@@ -218,14 +221,14 @@ public final class SimNetwork {
         links.forEach(this::useQuality);
     }
 
-    /** Overrides the quality of one direction between two endpoints. */
+    /** Overrides the quality of the one-way link between two endpoints. */
     public void quality(int from, int to, LinkQuality quality) {
         Link link = link(from, to);
         link.own = quality;
         useQuality(link);
     }
 
-    /** Removes the quality override of one direction between two endpoints. */
+    /** Removes the quality override of the one-way link between two endpoints. */
     public void commonQuality(int from, int to) {
         Link link = link(from, to);
         link.own = null;
@@ -245,12 +248,12 @@ public final class SimNetwork {
         return link(from, to).quality;
     }
 
-    /** Cuts one direction between two endpoints. Cuts are counted, so each needs its own call to {@link #mend}. */
+    /** Cuts the one-way link between two endpoints. Cuts are counted, so each cut needs its own call to {@link #mend}. */
     public void cut(int from, int to) {
         link(from, to).cuts++;
     }
 
-    /** Removes one cut from one direction between two endpoints. */
+    /** Removes one cut from the one-way link between two endpoints. */
     public void mend(int from, int to) {
         Link link = link(from, to);
         checkArgument(link.cuts > 0, "link %s>%s is not cut", from, to);
@@ -258,14 +261,14 @@ public final class SimNetwork {
     }
 
     /**
-     * Holds the messages that arrive in one direction between two endpoints. They are delivered in order of arrival once every clog has been
-     * removed with {@link #unclog}.
+     * Clogs the one-way link between two endpoints, so that it holds back arriving messages. The messages are delivered in order of arrival
+     * once every clog has been removed with {@link #unclog}.
      */
     public void clog(int from, int to) {
         link(from, to).clogs++;
     }
 
-    /** Removes one clog from one direction between two endpoints. */
+    /** Removes one clog from the one-way link between two endpoints. */
     public void unclog(int from, int to) {
         Link link = link(from, to);
         checkArgument(link.clogs > 0, "link %s>%s is not clogged", from, to);
@@ -330,7 +333,7 @@ public final class SimNetwork {
         return sum[0];
     }
 
-    /** Returns the counters of one direction between two endpoints. */
+    /** Returns the counters of the one-way link between two endpoints. */
     public NetworkCounters counters(int from, int to) {
         return link(from, to).counters();
     }

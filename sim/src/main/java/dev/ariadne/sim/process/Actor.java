@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A worker that processes jobs in batches. After it wakes up, a short hand-off delay passes before it works, as it
- * would between two threads. The batch consists of the jobs that were queued at the wake-up, and its simulated time
- * starts after the delay. Its code may actually run at any point of the hand-off ({@link Supervisor#runJobsAt}), which
- * is observable only if the actor shares state with the event loop.
+ * A worker that processes jobs in batches. After the actor wakes up, a short hand-off delay passes before it starts to
+ * work, as it would between two threads. A batch consists of the jobs that were queued at the wake-up, and the batch's
+ * simulated time starts after the delay. The batch's code may actually execute at any point during the delay (see
+ * {@link Supervisor#runJobsAt}). That point is observable only if the actor shares state with the event loop.
  */
 final class Actor<J, A> {
     private final Incarnation incarnation;

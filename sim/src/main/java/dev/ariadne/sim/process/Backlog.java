@@ -37,7 +37,7 @@ final class Backlog {
             return;
         }
         events.element().run();
-        events.remove(); // Removed last, so that events added meanwhile queue behind it.
+        events.remove(); // The event is removed last, so that events added meanwhile queue behind it.
         if (!events.isEmpty()) {
             incarnation.at(Math.max(busyUntil, incarnation.worldNow()), this::catchUp);
         }

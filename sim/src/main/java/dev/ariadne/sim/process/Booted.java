@@ -21,7 +21,7 @@ public interface Booted {
      * that an operating system sends for a terminated process.
      *
      * @return the stand-in for the operating system, which responds to messages until the process restarts, or null to
-     *     drop them
+     *     drop those messages
      */
     default @Nullable Deputy leaves() {
         return null;

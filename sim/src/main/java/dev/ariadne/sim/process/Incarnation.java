@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * which drops the event if the incarnation is dead and holds it during a boot or a pause. An event that throws ends the incarnation.
  */
 final class Incarnation implements ThreadedHost, Receiver {
-    /** A timer with a longer delay, over a century, never fires. Its deadline could overflow, and it would then block all other timers. */
+    /**
+     * The maximum delay of a timer, which is over a century. A timer with a longer delay never fires, because its deadline could
+     * overflow and the timer would then block all other timers.
+     */
     private static final long DELAY_MAX_NANOS = Long.MAX_VALUE / 2;
 
     final Supervisor supervisor;
@@ -35,7 +38,7 @@ final class Incarnation implements ThreadedHost, Receiver {
     private final int number;
     private final TreeSet<String> actors = new TreeSet<>();
 
-    /** Timers, ordered by local time. Only the earliest has an alarm in the world's event queue. */
+    /** Timers, ordered by local time. Only the earliest timer has an alarm in the world's event queue. */
     private final EventQueue timers = new EventQueue();
 
     /** The alarm's event, which fires the earliest timer. */
@@ -71,7 +74,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     // Lifecycle.
 
-    /** Runs the program's boot code. The incarnation comes up at the time that the cursor has reached when the code returns. */
+    /** Runs the program's boot code. The boot ends at the simulated time that the cursor shows when that code returns. */
     void boot() {
         cursor.open(supervisor.world.now(), supervisor.world.now());
         Booted result = null;
@@ -100,7 +103,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         });
     }
 
-    /** Schedules an event that runs only if this incarnation is still alive, even if it is paused. */
+    /** Schedules an event that runs only if this incarnation is still alive. The event runs even if the incarnation is paused. */
     void at(long time, Runnable event) {
         supervisor.world.schedule(time, ifAlive(event));
     }
@@ -219,7 +222,10 @@ final class Incarnation implements ThreadedHost, Receiver {
         }
     }
 
-    /** Notifies the program that its process ends while the machine stays up. Returns the receiver that responds in its place, or null. */
+    /**
+     * Notifies the program that its process is ending while the machine stays up. Returns the receiver that responds to messages in
+     * place of the process, or null.
+     */
     @Nullable
     Receiver leave() {
         Booted running = booted;
@@ -268,11 +274,14 @@ final class Incarnation implements ThreadedHost, Receiver {
         return booted;
     }
 
-    /** Returns the halt error if the code that just ran halted, or else the exception that it threw, or null. */
+    /**
+     * Returns the halt error if the code that just ran has halted the process. Otherwise returns the exception that the
+     * code threw, or null if it threw none.
+     */
     @Nullable
     Throwable haltOr(@Nullable Throwable thrown) {
         HaltError halt = halting;
-        halting = null; // A job's halt takes effect when the job ends; the loop runs until then.
+        halting = null; // A halt in a job takes effect when the job ends. The loop runs until then.
         return halt == null ? thrown : halt;
     }
 

@@ -37,7 +37,7 @@ public final class Supervisor {
         this.listener = listener;
     }
 
-    /** Replaces the listener, for a simulation that decides by itself which failures of its processes are violations. */
+    /** Replaces the listener. This lets a simulation decide for itself which failures of its processes are violations. */
     @Internal
     public void listenWith(SupervisorListener replacement) {
         listener = replacement;
@@ -105,7 +105,7 @@ public final class Supervisor {
         incarnation.boot();
     }
 
-    /** Crashes a process. If the process is already down, only a power failure has an effect, because it still affects the disk. */
+    /** Crashes a process. If the process is already down, a kill has no effect, but a power failure still affects the disk. */
     public void crash(int id, Crash crash) {
         SimProcess process = process(id);
         Incarnation incarnation = process.current;
@@ -194,8 +194,8 @@ public final class Supervisor {
     }
 
     /**
-     * Sets the point of an actor's hand-off, from its beginning (0) to its end (1), at which the batch's code actually runs. Timestamps do not
-     * depend on this setting. If the trace hash does, an actor shares state with the event loop.
+     * Sets the point during an actor's hand-off delay at which the batch's code actually executes, from 0 (the beginning) to 1 (the end).
+     * Timestamps do not depend on this setting. If the trace hash depends on it, an actor shares state with the event loop.
      */
     public void runJobsAt(double share) {
         checkArgument(share >= 0 && share <= 1, "share %s is not in 0 to 1", share);

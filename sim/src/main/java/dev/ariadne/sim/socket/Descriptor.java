@@ -16,7 +16,7 @@ abstract class Descriptor {
 
     final PollingLoop polling = new PollingLoop();
 
-    /** Whether a write waits until it has written everything. For other calls the JDK does the waiting. */
+    /** Whether a write waits until it has written everything. For all other calls, the JDK itself does the waiting. */
     boolean isBlocking = true;
 
     /** Set when the descriptor is about to be closed while threads are using it. */
@@ -51,7 +51,7 @@ abstract class Descriptor {
 
     void close() {}
 
-    /** Is called when a wait for the given bits of {@link NetCalls} has timed out. */
+    /** Called when a wait has timed out. The bits are the awaited operations, as defined in {@link NetCalls}. */
     void timedOut(int bits) {}
 
     /** Returns how long {@link #close} should wait for {@link #isFlushed}. */

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers DNS queries (RFC 1035) for the names of machines, for libraries that have their own resolver. Knows A, AAAA and PTR records. */
+/** Answers DNS queries (RFC 1035) for the names of machines, for libraries that have their own resolver. It supports A, AAAA and PTR records. */
 final class NameServer {
     static final int PORT = 53;
 

@@ -6,7 +6,10 @@ import java.net.SocketOption;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a socket, with the defaults and limits of Linux. Buffer sizes are as the JDK reports them: half of the kernel's. */
+/**
+ * The options of a socket, with the defaults and limits of Linux. Buffer sizes are the values that the JDK reports, which are half of
+ * the kernel's values.
+ */
 final class Options {
     /** The value of net.core.rmem_max and wmem_max. The default buffers of UDP and Unix domain sockets are half as large. */
     private static final int BUFFER_MAX = 212_992;

@@ -20,8 +20,8 @@ final class PollingLoop {
     private static final long PAUSE_MAX_NANOS = 1_000_000;
 
     /**
-     * The number of successful calls after which time must pass. Otherwise a loop of one-byte writes would fill
-     * megabytes of buffer at one instant.
+     * The maximum number of successful calls at one instant of simulated time. Without this limit, a loop of one-byte
+     * writes would fill megabytes of buffer at one instant.
      */
     private static final int CALLS_PER_INSTANT = 1_024;
 

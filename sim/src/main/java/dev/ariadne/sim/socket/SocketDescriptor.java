@@ -28,10 +28,10 @@ abstract class SocketDescriptor extends Descriptor {
 
     void shutdown(boolean input, boolean output) {}
 
-    /** Applies the options after the program has set the named one. */
+    /** Applies the options after the program has changed the option with the given name. */
     void optionChanged(String name) {}
 
-    /** Returns how many connections may wait to be accepted. Linux caps the backlog at somaxconn and queues one more. */
+    /** Returns how many connections may wait to be accepted. Linux caps the backlog at somaxconn, and queues one connection more than the backlog. */
     static int queueLength(int backlog) {
         return Math.max(0, Math.min(backlog, 4_096)) + 1;
     }

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The sockets, pipes and selectors of one process. Implements the system calls that the JDK makes on them. */
 public final class Sockets extends NetCalls {
-    /** Real descriptors are always smaller. */
+    /** The first simulated descriptor number. Real descriptors are always smaller. */
     private static final int FIRST = 1 << 30;
 
     private static final long MILLI = 1_000_000;
 
-    /** A large write is copied in pieces of this size, so a full buffer does not cost a copy of all the data. */
+    /** A large write is copied in pieces of this size, so that a write to a full buffer does not copy all of its data. */
     private static final int PIECE_BYTES = 1 << 17;
 
     private static final long PING_INTERVAL_NANOS = 1_000 * MILLI;
@@ -94,7 +94,10 @@ public final class Sockets extends NetCalls {
         return (InetSocket) find(number);
     }
 
-    /** Returns a descriptor for a call that does not wait. First lets time pass if the caller is polling it in a loop. */
+    /**
+     * Returns the descriptor for a non-blocking call. If the caller is polling that descriptor in a loop, this method
+     * first lets simulated time pass.
+     */
     private Descriptor polled(int number) {
         Descriptor found = find(number);
         pauseIfLooping(found.polling, found);
@@ -329,7 +332,7 @@ public final class Sockets extends NetCalls {
     public int available(int descriptor) {
         Descriptor source = polled(descriptor);
         int available = source.available();
-        source.polling.polled(false); // a loop may wait for any number of bytes
+        source.polling.polled(false); // a loop may be waiting for any number of bytes
         return available;
     }
 

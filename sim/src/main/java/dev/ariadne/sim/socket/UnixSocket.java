@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A Unix domain stream socket. A machine has one process, so both ends belong to it and data arrives at once. */
+/** A Unix domain stream socket. A machine has one process, so both ends of a connection belong to that process, and data arrives immediately. */
 final class UnixSocket extends SocketDescriptor {
     /** The bound sockets of the process, by the identity of their socket files. */
     private final Map<String, UnixSocket> byFile;

@@ -62,7 +62,7 @@ final class Watcher extends Descriptor {
         }
     }
 
-    /** Returns at most the given number of ready descriptors, each followed by its ready bits. */
+    /** Returns up to the given number of ready descriptors. In the array, each descriptor number is followed by its ready bits. */
     int[] collect(int most) {
         int[] found = NONE;
         int length = 0;

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Remembers how far recently aborted connections had sent. A late packet for such a connection is answered with a reset at that
- * position, so the peer knows that data is still in flight and waits for it.
+ * Remembers the last stream position that each recently aborted connection had sent. The stack responds to a late packet for
+ * such a connection with a reset at that position. The peer then knows that data is still in flight, and waits for that data.
  */
 final class AbortedStreams {
     private record Stream(long acknowledged, long sent, long abortedAt) {}
 
     private final long keepNanos;
 
-    /** By the position after the last byte sent. Streams start at random 62-bit positions, so their ranges do not overlap. */
+    /** The streams, keyed by the position after their last sent byte. Streams start at random 62-bit positions, so their ranges do not overlap. */
     private final TreeMap<Long, Stream> byEnd = new TreeMap<>();
 
     private final ArrayDeque<Stream> oldestFirst = new ArrayDeque<>();
@@ -33,7 +33,7 @@ final class AbortedStreams {
         }
     }
 
-    /** Returns the position for a reset that answers a packet with the given acknowledgement. */
+    /** Returns the stream position to put in the reset that responds to a packet with the given acknowledgement number. */
     long resetPosition(long acknowledged) {
         Map.Entry<Long, Stream> found = byEnd.ceilingEntry(acknowledged);
         return found != null && found.getValue().acknowledged() <= acknowledged ? found.getKey() : acknowledged;

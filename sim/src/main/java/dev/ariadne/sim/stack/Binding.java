@@ -16,7 +16,7 @@ final class Binding {
         this.settings = settings;
     }
 
-    /** Returns whether an existing binding of the same port rules this one out, by the rules of Linux. */
+    /** Returns whether Linux would reject this binding because of an existing binding of the same port. */
     boolean conflictsWith(Binding existing) {
         if (existing == this || !(address.covers(existing.address) || existing.address.covers(address))) {
             return false;

@@ -30,7 +30,7 @@ final class ByteQueue {
         return limit;
     }
 
-    /** Changes the limit. Bytes beyond a lower limit stay in the queue. */
+    /** Changes the maximum size. If the queue holds more bytes than the new limit, those bytes stay in the queue. */
     void limit(int bytes) {
         limit = bytes;
     }

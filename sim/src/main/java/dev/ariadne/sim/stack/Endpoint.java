@@ -12,7 +12,7 @@ public record Endpoint(IpAddress address, int port) implements Comparable<Endpoi
         return new InetSocketAddress(address.toInetAddress(), port);
     }
 
-    /** Selects one of the given number of sockets that share a port. One endpoint always selects the same socket. */
+    /** Selects one of the given number of sockets that share a port. The same endpoint always selects the same socket. */
     int select(int sockets) {
         long hash = (31 * address.low() + port) * 0x9e37_79b9_7f4a_7c15L;
         return (int) (((hash >>> 32) * sockets) >>> 32);

@@ -2,7 +2,7 @@ package dev.ariadne.sim.stack;
 
 import dev.ariadne.sim.process.Host;
 
-/** TCP keep-alive: probes an idle peer, and gives up after a number of unanswered probes. */
+/** Implements TCP keep-alive. It probes an idle peer, and aborts the connection after a number of unanswered probes. */
 final class KeepAlive {
     private final Host host;
     private final Runnable probe;

@@ -23,7 +23,9 @@ final class MessageReader {
     private long name;
     private boolean isStopped;
 
-    /** @param isWanted decides whether to keep the connection, once its name has been read */
+    /**
+     * @param isWanted decides whether to keep the connection; it is called once the connection's name has been read
+     */
     MessageReader(TcpConnection connection, BiPredicate<Integer, MessageReader> isWanted, Receiver receiver) {
         this.connection = connection;
         this.isWanted = isWanted;
@@ -54,7 +56,7 @@ final class MessageReader {
                 take(bytes);
             }
         } catch (IOException e) {
-            isStopped = true; // The sender is notified of the failure at its own end.
+            isStopped = true; // The sender's own end of the connection reports the failure to the sender.
         }
     }
 

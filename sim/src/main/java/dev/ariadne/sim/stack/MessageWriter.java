@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
-/** Writes the connection's name, a 64-bit number, followed by length-prefixed messages. */
+/** Writes a stream that starts with the connection's name, which is a 64-bit number, and continues with length-prefixed messages. */
 final class MessageWriter {
     private final TcpConnection connection;
     private final Runnable onBroken;

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * };
  * }</pre>
  *
- * <p>Packets from a host to itself bypass the network and its faults. They take a few microseconds on the host's clock, so they wait
- * while that clock is frozen.
+ * <p>Packets from a host to itself bypass the network and its faults. They take a few microseconds on the host's clock, so they are not
+ * delivered while that clock is frozen.
  */
 public final class NetworkStack implements Booted {
     private final Host host;
@@ -84,8 +84,8 @@ public final class NetworkStack implements Booted {
 
     /**
      * Creates the stack of a machine, which follows Linux more closely in three ways. A reset does not overtake data
-     * that was sent before it. An accepted connection keeps its port in use. A full send buffer is acknowledged
-     * immediately if it is too small to trigger the peer's usual acknowledgement.
+     * that was sent before it. An accepted connection keeps its port in use. If a send buffer is too small to trigger
+     * the peer's usual acknowledgement, the stack requests an immediate acknowledgement when that buffer is full.
      *
      * @param neighbours returns the hosts that receive broadcasts and multicasts
      */
@@ -149,7 +149,7 @@ public final class NetworkStack implements Booted {
         udp.serve(at, service);
     }
 
-    /** Prepares echo requests to an address, which {@link #checkRoute} must accept. */
+    /** Creates a ping that can send echo requests to an address. The address must pass {@link #checkRoute}. */
     public Ping ping(IpAddress target, Runnable onReply) {
         Ping ping = new Ping(this, ((long) host.incarnation() << 32) + pingsStarted++, target, onReply);
         pings.put(ping.id, ping);
@@ -161,7 +161,7 @@ public final class NetworkStack implements Booted {
         return address.isLoopback() || address.equals(ownAddress);
     }
 
-    /** Throws the error of Linux if a socket bound to the given address cannot send to a unicast destination. */
+    /** Throws the error that Linux would report if a socket bound to the given address cannot send to a unicast destination. */
     public void checkRoute(IpAddress bound, IpAddress destination) throws SocketException {
         boolean isOtherFamily = !bound.equals(IpAddress.ANY) && bound.isIpv4() != destination.isIpv4();
         boolean isKnown = isLocal(destination) || destination.host() >= 0;
@@ -259,7 +259,7 @@ public final class NetworkStack implements Booted {
 
     /**
      * Closes all connections, as an operating system does when a process ends. Returns a stand-in for the operating
-     * system, which rejects later packets.
+     * system. The stand-in rejects later packets.
      */
     public Deputy retire() {
         close();
@@ -276,7 +276,7 @@ public final class NetworkStack implements Booted {
         connectionsOf(end -> true).forEach(TcpEnd::close);
     }
 
-    /** Returns whether all written data has arrived or never will. */
+    /** Returns whether all written data has either arrived or been lost permanently. */
     public boolean isFlushed() {
         return connections.values().stream().allMatch(end -> end.output.isDone());
     }
@@ -365,7 +365,7 @@ public final class NetworkStack implements Booted {
         }
     }
 
-    /** Returns a copy, because the caller may close connections while it iterates. */
+    /** Returns the matching connections in a new list, because the caller may close connections while it iterates. */
     private List<TcpEnd> connectionsOf(Predicate<TcpEnd> which) {
         List<TcpEnd> some = new ArrayList<>(connections.values());
         some.removeIf(which.negate());

@@ -86,7 +86,10 @@ public final class OrderedMessages implements Booted {
         }
     }
 
-    /** Returns whether a connection is the peer's newest, and if so stops the previous reader, so that old messages cannot follow new ones. */
+    /**
+     * Returns whether a connection is the peer's newest. If it is, this method also stops the previous reader, so that old messages cannot
+     * follow new ones.
+     */
     private boolean isLast(int peer, MessageReader reader) {
         MessageReader before = readers.get(peer);
         if (before != null && before.name() > reader.name()) {

@@ -5,8 +5,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unit that stacks exchange, over datagrams that may arrive corrupt. Sequence numbers are 64 bits wide and start at random values,
- * so they never wrap, and a packet of an earlier connection is not mistaken for a current one.
+ * A packet that network stacks exchange. It travels in a datagram, which may arrive corrupted. Sequence numbers are 64 bits wide and
+ * start at random values, so they never wrap around, and a packet of an earlier connection is not mistaken for a current one.
  */
 final class Packet {
     static final int SYN = 1;
@@ -39,7 +39,7 @@ final class Packet {
 
     static final int ECHO_REPLY = 1 << 11;
 
-    /** The {@link #group} address precedes the data. */
+    /** Indicates that the {@link #group} address precedes the data in the encoding. */
     private static final int GROUP = 1 << 12;
 
     static final byte[] NO_DATA = new byte[0];
@@ -58,7 +58,7 @@ final class Packet {
     /** The next sequence number that the sender expects from its peer. Valid only with {@link #ACK}. */
     final long acknowledged;
 
-    /** The receive window: the number of bytes from {@link #acknowledged} on that the sender can accept. */
+    /** The receive window: the number of bytes that this packet's sender can accept, counted from {@link #acknowledged}. */
     final int window;
 
     /** The send time, on the sender's clock. */

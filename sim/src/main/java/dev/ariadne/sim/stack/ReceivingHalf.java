@@ -110,7 +110,7 @@ final class ReceivingHalf {
         next += data.length - known;
     }
 
-    /** Records a packet's timestamp. An acknowledgement that covers several packets echoes the timestamp of the first. */
+    /** Records a packet's timestamp. An acknowledgement that covers several packets echoes the timestamp of the first of these packets. */
     void hear(Packet p) {
         if (p.position <= told && p.sentAt > echo) {
             echo = p.sentAt;

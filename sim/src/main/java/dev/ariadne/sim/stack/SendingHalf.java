@@ -48,7 +48,7 @@ final class SendingHalf {
 
     private boolean noDelay;
 
-    /** Whether a small send buffer requests an immediate acknowledgement when it is full. */
+    /** Whether to request an immediate acknowledgement when a small send buffer is full. */
     private boolean hurriesWhenFull;
 
     /** Whether the FIN requests an immediate acknowledgement. */
@@ -97,7 +97,8 @@ final class SendingHalf {
     /**
      * Changes the size of the send buffer.
      *
-     * @param avoidsDelayedAcks whether to request acknowledgements if the buffer is too small to make the peer send them
+     * @param avoidsDelayedAcks whether to request acknowledgements if the buffer is so small that the peer would delay
+     *     them
      */
     void resize(int bufferBytes, boolean avoidsDelayedAcks) {
         bytes.limit(bufferBytes);

@@ -3,7 +3,8 @@ package dev.ariadne.sim.stack;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The options of one socket that already matter before it is connected. An accepted connection starts with those of its listener.
+ * The socket options that take effect even before the socket is connected. An accepted connection inherits these options from its
+ * listener.
  *
  * @param reuseAddress SO_REUSEADDR: shares a port with other such sockets, unless one of them is a TCP listener
  * @param reusePort SO_REUSEPORT: shares a port with other such sockets, which divide the traffic

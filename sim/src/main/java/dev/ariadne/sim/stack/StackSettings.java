@@ -30,7 +30,7 @@ public record StackSettings(
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
-    /** Approximately the defaults of Linux, but with larger segments. */
+    /** Settings that approximate the Linux defaults, except that segments are larger. */
     public static final StackSettings USUAL = new StackSettings(
             16 << 10,
             64 << 10,

@@ -52,7 +52,7 @@ public final class TcpConnection {
         return end.isOpen();
     }
 
-    /** Returns whether the connection or the connection attempt was reset, was refused or timed out. */
+    /** Returns whether the connection or the connection attempt has failed because of a reset, a refusal or a timeout. */
     public boolean isFailed() {
         return end.failure() != null;
     }
@@ -124,17 +124,17 @@ public final class TcpConnection {
         end.input.readUrgent(on);
     }
 
-    /** Changes the buffer sizes, and how the connection shares its port. */
+    /** Changes the buffer sizes and the port sharing options of the connection. */
     public void configure(SocketSettings settings) {
         end.configure(settings);
         end.hasRead();
     }
 
     /**
-     * Sets SO_LINGER. With 0 seconds, {@link #close} resets the connection. With more, the peer acknowledges the end of the stream without
-     * delay, because the caller will wait for {@link #isFlushed}.
+     * Sets SO_LINGER. With 0 seconds, {@link #close} resets the connection. With a positive value, the peer acknowledges the end of the
+     * stream without delay, because the caller will wait for {@link #isFlushed}.
      *
-     * @param seconds negative to turn lingering off
+     * @param seconds the linger time, or a negative value to turn lingering off
      */
     public void linger(int seconds) {
         end.linger(seconds);
@@ -172,8 +172,8 @@ public final class TcpConnection {
     }
 
     /**
-     * Closes the connection. Written data is still delivered. However, the connection is reset if received data is unread, or if the peer
-     * sends more.
+     * Closes the connection. Written data is still delivered. However, the connection is reset if the program has not read all received
+     * data, or if the peer sends more data.
      */
     public void close() {
         end.close();

@@ -48,13 +48,13 @@ final class TcpEnd {
     /** Expires when a delayed acknowledgement must be sent. */
     private final LazyTimer ack;
 
-    /** Expires when the peer has taken too long to close a locally closed connection. */
+    /** Expires when this end has been closed and the peer has taken too long to close its own end. */
     private final LazyTimer orphan;
 
-    /** Expires when a reset has waited long enough for the data that was sent before it. */
+    /** Expires when a reset that overtook earlier data has waited long enough for that data to arrive. */
     private final LazyTimer earlyReset;
 
-    /** The position of the reset that {@link #earlyReset} waits for. */
+    /** The stream position of the reset that {@link #earlyReset} delays. */
     private long resetAt;
 
     /** Whether {@link #close} resets the connection, as with an SO_LINGER of 0. */
@@ -71,7 +71,7 @@ final class TcpEnd {
 
     private Runnable onChange = () -> {};
 
-    /** Creates the end of an incoming connection if there is a listener, and of an outgoing connection otherwise. */
+    /** Creates the local end of a connection. The connection is incoming if a listener is given, and outgoing otherwise. */
     TcpEnd(
             NetworkStack stack,
             Host host,
@@ -229,8 +229,8 @@ final class TcpEnd {
         } else if (earlyReset.isSet()) {
             resetAt = Math.max(resetAt, p.position);
         } else if (p.position > input.next()) {
-            // Simulated links reorder packets even without faults, which a real local network does not.
-            // Wait for the earlier data, but not forever: the peer will not retransmit it.
+            // Simulated links reorder packets even without faults, unlike a real local network. So wait for the data
+            // that was sent before the reset. Limit the wait, because the peer will not retransmit that data.
             resetAt = p.position;
             earlyReset.set(settings.retryMinNanos());
         } else {

@@ -63,7 +63,7 @@ public final class UdpSocket {
         binding.settings = settings;
     }
 
-    /** Replaces the multicast groups of this socket. The socket also follows later changes to the given object. */
+    /** Replaces the multicast groups of this socket. Later changes to the given object also apply to the socket. */
     public void memberships(Memberships joined) {
         memberships = joined;
     }
@@ -157,7 +157,7 @@ public final class UdpSocket {
         return peer == null || peer.equals(from);
     }
 
-    /** Ranks sockets that accept the same datagram. A connected socket comes first, then the more specific address. */
+    /** Ranks sockets that accept the same datagram. A connected socket comes first, followed by the socket with the more specific address. */
     int rank() {
         return peer != null ? 3 : binding.address.specificity();
     }

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The UDP sockets of a host. Decides which of them receive a packet. */
+/** Holds the UDP sockets of a host, and decides which of them receive a packet. */
 final class UdpSockets {
     private final NetworkStack stack;
 
-    /** By port, in the order in which they were bound. */
+    /** The sockets by port. The sockets of one port are in the order in which they were bound. */
     private final TreeMap<Integer, List<UdpSocket>> sockets = new TreeMap<>();
 
     private final TreeMap<Endpoint, Function<byte[], byte @Nullable []>> services = new TreeMap<>();

@@ -9,12 +9,12 @@ import dev.ariadne.sim.Internal;
  * @param number the position among the run's activities, from 1
  * @param time nanoseconds of simulated time; for a file operation, the time at which it completes
  * @param machine the machine's number
- * @param target a file's path, the remote {@code host:port}, or another subject that the {@link Kind} names
+ * @param target a file's path, the remote {@code host:port}, or another subject, as documented for each {@link Kind}
  * @param peer the number of the other machine of a network activity; otherwise 0
  * @param id identifies a file on its machine across renames, or a connection on both of its ends; otherwise 0
  * @param position the offset of the data in the file or in the stream
  * @param bytes the length of the data
- * @param text a short printable excerpt of the data, or other text that the {@link Kind} names
+ * @param text a short printable excerpt of the data, or other text, as documented for each {@link Kind}
  */
 @Internal
 public record Activity(
@@ -43,27 +43,27 @@ public record Activity(
     public enum Kind {
         /** Creates a file or a directory. */
         CREATE(Category.FILE, "create"),
-        /** Opens a file for reading or lists a directory, or tries to. */
+        /** Opens a file for reading or lists a directory. Failed attempts are recorded too. */
         READ(Category.FILE, "read"),
         /** Reads a file's attributes, or checks that it exists. Recorded once for each path and process. */
         STAT(Category.FILE, "stat"),
         WRITE(Category.FILE, "write"),
         /** Sets a file's length to {@code position}. */
         TRUNCATE(Category.FILE, "truncate"),
-        /** Maps a file for writing. Stores to the mapping are not recorded. */
+        /** Maps a file for writing. Writes to the mapped memory are not recorded. */
         MAP(Category.FILE, "map"),
         /** Syncs a file, or a directory if the text is "directory". */
         SYNC(Category.FILE, "sync"),
-        /** The text is the new path. */
+        /** Renames a file or a directory. The text is the new path. */
         RENAME(Category.FILE, "rename"),
         DELETE(Category.FILE, "delete"),
         /** A power loss discarded data of a file. The excerpt shows the first lost bytes. */
         LOST_DATA(Category.FILE, "lost unsynced data of"),
-        /** The power loss that discarded data of a file left the file empty. */
+        /** A power loss discarded data of a file, and left that file empty. */
         LEFT_EMPTY(Category.FILE, "left empty"),
         /** A power loss undid a change of a directory entry. The text says whether the file is "missing", "reverted" or "reappeared". */
         LOST_NAME(Category.FILE, "lost the change of the entry"),
-        /** The process ended with data for a file in a buffer of its own. The origin is where the buffer was created. */
+        /** The process ended while one of its own buffers still held unwritten data for a file. The origin is where the buffer was created. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),
         CONNECT(Category.NETWORK, "connect to"),
         ACCEPT(Category.NETWORK, "accept from"),
@@ -79,13 +79,22 @@ public record Activity(
         TIMEOUT(Category.NETWORK, "timeout waiting for"),
         /** Prints a line. The target is {@code out} or {@code err}, and the text is the whole line. */
         LOG(Category.LOG, "log"),
-        /** The next activity is by a thread that last read the clock before a pause. The origin is where, and the position is when. */
+        /**
+         * The next activity is performed by a thread that last read the clock before a pause. The origin is the code that read
+         * the clock, and the position is the time of that reading.
+         */
         STALE_CLOCK(Category.THREAD, "clock last read before the pause"),
-        /** A deadlocked thread waits for the target lock, which the thread named by the text holds. Both are empty for other waits. */
+        /**
+         * A deadlocked thread waits for a lock. The target is the lock, and the text is the name of the thread that holds it.
+         * Both are empty if the thread waits for something other than a lock.
+         */
         LOCK_WAIT(Category.THREAD, "wait forever for"),
-        /** Follows a {@link #LOCK_WAIT}. The origin is where the lock was taken. The text is "ended" if its holder has ended. */
+        /** Follows a {@link #LOCK_WAIT}. The origin is where the lock was taken. The text is "ended" if the thread that holds the lock has ended. */
         LOCK_HELD(Category.THREAD, "hold"),
-        /** A step of a thread around a {@link #HOLD}. The target is a field or lock, the ID is the thread's number, and the text is the action. */
+        /**
+         * A step that a thread takes shortly before or after a {@link #HOLD}. The target is a field or lock, the ID is the thread's
+         * number, and the text is the action.
+         */
         STEP(Category.THREAD, ""),
         /** A thread is held before a step. The position is the duration, which is 0 for a preemption. */
         HOLD(Category.THREAD, "is held before it"),

@@ -19,7 +19,7 @@ public interface ActivityLog {
                 Activity.Kind kind, String target, int peer, long id, long position, long bytes, String text) {}
     };
 
-    /** The number of bytes that an excerpt shows at most. */
+    /** The maximum number of bytes that an excerpt shows. */
     int EXCERPT_BYTES = 200;
 
     /** Returns whether activities are kept. Callers check this before they build any text. */
@@ -39,8 +39,8 @@ public interface ActivityLog {
     }
 
     /**
-     * Returns a buffer's remaining bytes as ASCII text, without the middle if they are many. A dot stands for each unprintable byte. The
-     * buffer is not changed.
+     * Returns a buffer's remaining bytes as ASCII text. If there are many bytes, the middle is omitted. A dot stands for each
+     * unprintable byte. The buffer is not changed.
      */
     static String excerpt(ByteBuffer data) {
         int length = data.remaining();

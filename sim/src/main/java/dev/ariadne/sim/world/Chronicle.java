@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The events of a traced run, each with the event that caused it, and the {@link Activity activities} of its programs. For example, the
  * sending of a message causes its arrival, and a crash causes a restart. Keeping a chronicle does not change the run.
  *
- * <p>A step of the world continues from the step that scheduled it. Within a step, an event is caused by the step's beginning (an arrival
- * or a timer), or by a later change of state of the same process.
+ * <p>Each step of the world inherits its cause from the step that scheduled it. Within a step, the cause of an event is the event that
+ * began the step (an arrival or a timer), or a later state change of the same process.
  */
 @Internal
 public final class Chronicle {
@@ -45,7 +45,7 @@ public final class Chronicle {
     private final int eventsMax;
     private final List<Event> events = new ArrayList<>();
 
-    /** The cause of the events that are reported or scheduled now; zero at the beginning. */
+    /** The number of the event that causes whatever is reported or scheduled now. It is zero at the start of the run. */
     private int cause;
 
     /** The last change of state within the current step; null if there was none. */
@@ -61,7 +61,7 @@ public final class Chronicle {
     /** The simulator's own listeners, which derive activities from events. */
     private final List<Consumer<Event>> watchers = new ArrayList<>();
 
-    /** Is notified of every event as it happens; may be null. */
+    /** The listener that is notified of every event as it happens, or null if there is none. */
     private @Nullable Consumer<Event> listener;
 
     /** The names of the processes that are not called "node N". */
@@ -87,7 +87,7 @@ public final class Chronicle {
         return CHANGES.contains(event.kind());
     }
 
-    /** Returns the events in the order of their times, except that the disk calls of a job appear when the job ends. */
+    /** Returns the events in chronological order, except that the disk calls of a job appear when the job ends. */
     public List<Event> events() {
         return Collections.unmodifiableList(events);
     }
@@ -103,7 +103,10 @@ public final class Chronicle {
         return attachments.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** Returns whether an activity's text is from a {@link ProtocolDecoder}. A connection's ID ends with the server's machine and port. */
+    /**
+     * Returns whether an activity's text was produced by a {@link ProtocolDecoder}. The lowest bits of a connection's ID identify the
+     * server's machine and port.
+     */
     @Internal
     public boolean isDecoded(Activity activity) {
         List<Integer> server = List.of((int) activity.id() >>> 16, (int) activity.id() & 0xffff);
@@ -221,7 +224,7 @@ public final class Chronicle {
         return begunBy(cause(), event);
     }
 
-    /** Wraps a step that the latest event causes, such as the arrival of a message that was just sent. */
+    /** Wraps a step so that its cause is the latest event. An example is the arrival of a message that was just sent. */
     Runnable outcome(Runnable event) {
         return begunBy(events.size(), event);
     }

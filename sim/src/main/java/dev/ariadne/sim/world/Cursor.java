@@ -10,8 +10,9 @@ import java.util.List;
  * The local time of a job, which runs ahead of the world's clock. A job runs immediately, as plain blocking code. Each
  * call that would take time advances the cursor, and the job's effects carry the cursor's time.
  *
- * <p>The job's effects reach the {@link Trace} as one digest when the world's clock catches up. Until then a crash may
- * still undo them, and the order in which jobs really execute must not affect the trace.
+ * <p>The job's effects reach the {@link Trace} as one digest when the world's clock catches up. They are not recorded
+ * earlier because a crash may still undo them, and because the order in which jobs really execute must not affect the
+ * trace.
  */
 @Internal
 public final class Cursor {
@@ -75,7 +76,7 @@ public final class Cursor {
 
     /** The end time, digest and trace lines of a job. There are no lines unless the run is traced. */
     public record Notes(long end, long digest, List<Line> lines) {
-        /** Reports the lines of an aborted job up to the given time. All effects of that job are undone. */
+        /** Reports the trace lines of an aborted job up to the given time. The crash undoes all effects of that job. */
         public void tellUntil(long time, Trace trace, long subject) {
             for (Line line : lines) {
                 if (line.time() <= time) {

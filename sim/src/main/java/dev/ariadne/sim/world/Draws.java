@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A keyed random stream. Its n-th value is a pure function of (seed, label, entity, n), and no stream is shared.
- * Removing one fault or process therefore does not change the random values of the others.
+ * Removing one fault or process therefore does not change the random values of the other faults and processes.
  *
  * <p>Every call consumes exactly one value. The bounded methods are defined here rather than inherited, so that they
  * are the same on every JDK. Their bias is below 2<sup>-31</sup>.
@@ -30,7 +30,7 @@ public final class Draws implements RandomGenerator {
         this.mask = mask;
     }
 
-    /** Returns a copy of this unused stream whose key changes with the mask. */
+    /** Returns a copy of this stream whose key changes whenever the mask changes. This stream must not have been used yet. */
     Draws masked(LongSupplier current) {
         return new Draws(key, current);
     }

@@ -9,7 +9,7 @@ import dev.ariadne.sim.Internal;
  * @param number the position among the run's events, from 1
  * @param cause the number of the event that caused it, or zero if no reported event did
  * @param time nanoseconds of simulated time
- * @param kind as a trace names it, such as {@code arrive} or {@code crash}
+ * @param kind the name of the event's kind in traces, such as {@code arrive} or {@code crash}
  * @param subject the process that acted
  * @param object the process that was affected, or the subject again
  */

@@ -16,8 +16,9 @@ public final class EventQueue {
     private static final int ARRIVAL_BITS = 43;
 
     /**
-     * Two keys for each event: its time, and its insertion number with the lane in the upper bits. They are adjacent
-     * for cache locality, since a comparison often reads both keys, and the keys of all four children of a node.
+     * Holds two keys for each event. The first is the event's time, and the second is its insertion number with the
+     * lane in the upper bits. The keys are adjacent for cache locality, because a comparison often reads both keys of
+     * an event, and the heap compares all four children of a node.
      */
     private long[] keys = new long[128];
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param thread the thread's name, or an empty string if no thread of the program was involved
  * @param frames the innermost stack frames of the user's code, or of libraries if the user's code was not involved; may be empty
- * @param isIndirect whether the frames are not from the thread's current stack, but from the code that last gave the thread work, as with
- *     an event loop that writes a queued message
+ * @param isIndirect whether the frames come from the code that last gave the thread work instead of from the thread's current stack, for
+ *     example when an event loop writes a queued message
  * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
  */
 @Internal

@@ -8,7 +8,10 @@ import dev.ariadne.sim.Internal;
  */
 @Internal
 public interface ProtocolDecoder {
-    /** Returns one line for the messages that the next bytes from the client complete, or an empty string if they complete none. */
+    /**
+     * Decodes the next bytes from the client. Returns one line that describes the messages which these bytes complete, or an
+     * empty string if they complete no message.
+     */
     String request(byte[] data, int length);
 
     /** Like {@link #request}, for the next bytes from the server. */

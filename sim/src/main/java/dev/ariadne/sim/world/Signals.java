@@ -13,7 +13,7 @@ import java.util.Map;
  */
 @Internal
 public final class Signals {
-    /** Bounds the memory of a run whose log lines all differ. */
+    /** The maximum number of log statements to record. It bounds the memory use of a run whose log lines all differ. */
     private static final int STATEMENTS_MAX = 2_000;
 
     private static final int WORDS_MAX = 12;
@@ -30,7 +30,7 @@ public final class Signals {
      */
     public record IoSite(int machine, String name, boolean isDisk, String called) {}
 
-    /** Records that the run has reached something. */
+    /** Records that the run has reached the signal with the given name. */
     public void reach(long time, String name) {
         first.putIfAbsent(name, time);
     }
@@ -75,7 +75,10 @@ public final class Signals {
         return name.toString();
     }
 
-    /** Discards the signals from this time on, because a continuation from there would have no faults. The last call counts. */
+    /**
+     * Discards the signals from the given time on, because a run that continued from such a signal would have no faults. If
+     * this method is called several times, the last call applies.
+     */
     public void faultsEnd(long time) {
         horizon = time;
     }

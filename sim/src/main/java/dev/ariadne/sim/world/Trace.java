@@ -89,11 +89,11 @@ public final class Trace {
     }
 
     /**
-     * Returns a trace with checkpoints that reports a range of its records, including marks, to find out how two runs differ. The sink can
-     * query the number of the current record with {@link #records}, and its {@link #hash}.
+     * Returns a trace that keeps checkpoints and reports only a range of its records, including marks. It is used to find out how two runs
+     * differ. The sink can get the number of the current record from {@link #records}, and the current hash from {@link #hash}.
      *
      * @param from the number of the first reported record, counted from 1
-     * @param to the number after that of the last reported record
+     * @param to the number of the first record that is no longer reported
      */
     public static Trace excerpt(int every, long from, long to, Consumer<String> sink) {
         return excerpt(every, from, to, false, sink);
@@ -105,20 +105,20 @@ public final class Trace {
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);
     }
 
-    /** Makes the run record what it reaches, and returns this trace. The hash does not change. */
+    /** Makes the run record the {@link Signals} that it reaches, and returns this trace. The hash does not change. */
     @Internal
     public Trace withSignals() {
         signals = new Signals();
         return this;
     }
 
-    /** Returns what the run has reached, or null if it does not record that. */
+    /** Returns the signals that the run has reached, or null if the trace does not keep signals. */
     @Internal
     public @Nullable Signals signals() {
         return signals;
     }
 
-    /** Records that the run has reached something, if the trace {@linkplain #withSignals keeps signals}. */
+    /** Records that the run has reached the named signal, if the trace {@linkplain #withSignals keeps signals}. */
     @Internal
     public void signal(long time, String name) {
         if (signals != null) {
@@ -126,7 +126,7 @@ public final class Trace {
         }
     }
 
-    /** Returns whether the current record goes to a sink or a chronicle, so that its text is worth building. */
+    /** Returns whether the current record goes to a sink or a chronicle. If it does not, the caller need not build the record's text. */
     public boolean isTold() {
         return (sink != null || chronicle != null) && records >= toldFrom && records < toldTo;
     }
@@ -159,7 +159,7 @@ public final class Trace {
         }
     }
 
-    /** Records a frequent event, for which only an excerpt produces a line. */
+    /** Records a frequent event. Only a trace that {@link #excerpt} created reports such an event as a line. */
     public void mark(long time, String kind, long subject) {
         boolean told = checkpointEvery > 0 && isTold();
         fold(time, kind, subject, subject, 0);
@@ -230,14 +230,17 @@ public final class Trace {
         return chronicle == null ? 0 : chronicle.cause();
     }
 
-    /** Sets the cause of the following events, for example when a thread resumes that an earlier event has woken. */
+    /** Sets the cause of the following events, for example when a thread resumes after an earlier event has woken it. */
     public void continueFrom(int cause) {
         if (chronicle != null) {
             chronicle.continueFrom(cause);
         }
     }
 
-    /** Makes the activities of connections to a machine's port describe their data with decoders. Has no effect without a chronicle. */
+    /**
+     * Registers the decoders that describe the data in the activities of connections to the given machine and port. Has no effect
+     * without a chronicle.
+     */
     @Internal
     public void decode(int machine, int port, Supplier<ProtocolDecoder> decoders) {
         if (chronicle != null) {

@@ -51,15 +51,18 @@ public final class World {
     /** The run's stop condition; null before the first run. */
     private @Nullable BooleanSupplier isOver;
 
-    /** Whether another thread must imitate the driver while it evaluates the condition. */
+    /** Whether another thread must imitate the driver (the thread that started the run) while it evaluates the stop condition. */
     private boolean needsDriverContext;
 
-    /** The value of the condition after the last event, if another thread has evaluated it. A condition may have side effects. */
+    /**
+     * The value of the condition after the last event, if another thread has evaluated it. The value is kept because
+     * evaluating the condition again could repeat its side effects.
+     */
     private @Nullable Boolean verdict;
 
     private boolean isEvaluating;
 
-    /** Set from the time another thread runs events until the driver has completed the work left for it. */
+    /** Set when another thread starts to run events, and cleared when the driver has completed the work that thread left for it. */
     private boolean hasMoved;
 
     /** Whether the event in which the driver resumes is already complete. */
@@ -140,9 +143,9 @@ public final class World {
     }
 
     /**
-     * Schedules an event in a lane. Among events with equal times, those without a lane run first, followed by each
-     * lane in order. Use lanes when the moment of scheduling must not affect the order, as in code that runs ahead of
-     * the world's clock.
+     * Schedules an event in a lane. Among events with equal times, the events without a lane run first, followed by the
+     * events of each lane in lane order. Use lanes when the moment of scheduling must not affect the order, as in code
+     * that runs ahead of the world's clock.
      */
     public void schedule(long at, int lane, Runnable event) {
         checkArgument(at >= now, "event at %s lies before now, %s", at, now);
@@ -308,7 +311,7 @@ public final class World {
         return verdict != null;
     }
 
-    /** Returns whether a thread other than the driver is evaluating the condition. It can leave work to the driver with {@link #finish}. */
+    /** Returns whether a thread other than the driver is evaluating the condition. That thread can leave work to the driver with {@link #finish}. */
     @Internal
     public boolean isEvaluatingElsewhere() {
         return isEvaluating;

@@ -14,7 +14,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 /**
- * Compares the disk with a naive reference model, for small scripts, every crash instant and several outcomes of each.
+ * Compares the disk with a naive reference model. It runs small scripts, crashes them at every instant, and checks
+ * several outcomes of each crash.
  */
 class CrashPropertyTest {
     private static final int SIZE_MAX = 4 * 512;
@@ -58,9 +59,7 @@ class CrashPropertyTest {
         }
     }
 
-    /**
-     * Makes one call on both the disk and the model. Half of the positions are aligned, because some bugs need that.
-     */
+    /** Makes one call on both the disk and the model. Half of the positions are aligned, because some bugs appear only at aligned positions. */
     private static void call(DiskRig rig, DiskFile file, Draws draws, NaiveFile twin) throws IOException {
         long start = rig.now();
         int position = draws.nextInt(SIZE_MAX);

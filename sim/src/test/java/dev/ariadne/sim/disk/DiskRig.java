@@ -48,14 +48,14 @@ final class DiskRig {
         cursor.open(time, time);
     }
 
-    /** Returns a fork with one of the possible outcomes of a power loss. */
+    /** Returns a fork of the disk that holds one of the possible outcomes of a power loss. */
     SimDisk tryPowerFailure(long time, long outcome) {
         SimDisk fork = disk.fork();
         fork.crash(time, Crash.POWER_FAILURE, world.draws("try", outcome));
         return fork;
     }
 
-    /** A synced file with the given contents under a synced name. */
+    /** Creates a file with the given contents, and syncs both the file and its name. */
     DiskFile file(String name, byte[] contents) throws IOException {
         DiskFile file = disk.create(name);
         if (contents.length > 0) {

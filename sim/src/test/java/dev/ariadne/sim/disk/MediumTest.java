@@ -25,7 +25,7 @@ class MediumTest {
         return Draws.of(seed, "damage");
     }
 
-    /** A file of four sectors of one letter each, of which the last sync made the last one durable. */
+    /** Creates a file of four sectors, each filled with one letter. The last sync makes only the last sector durable. */
     private DiskFile log() throws IOException {
         DiskFile file = rig.file("log", DiskRig.ascii("a".repeat(512) + "b".repeat(512) + "c".repeat(512)));
         file.write(1536, ByteBuffer.wrap(filled(512, 'd')));

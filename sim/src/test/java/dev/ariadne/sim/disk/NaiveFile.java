@@ -94,8 +94,8 @@ final class NaiveFile {
     }
 
     /**
-     * Returns whether a power loss at the given time, after {@link #kill} at that time, may leave these bytes. If
-     * {@code worst} is set, they must be the worst outcome.
+     * Returns whether a power loss at the given time may leave these bytes. Call {@link #kill} with the same time
+     * first. If {@code worst} is set, the bytes must be the worst outcome.
      */
     boolean allows(byte[] left, long time, boolean worst) {
         boolean sizeAllowed = false;

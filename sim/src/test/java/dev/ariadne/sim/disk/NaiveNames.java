@@ -127,10 +127,7 @@ final class NaiveNames {
         }
     }
 
-    /**
-     * Returns the possible outcomes of a power loss at the given time, after {@link #kill} at that time. The worst
-     * comes first.
-     */
+    /** Returns the possible outcomes of a power loss at the given time, with the worst outcome first. Call {@link #kill} with the same time first. */
     List<Map<String, Long>> outcomes(long time) {
         int durable = steps.size() - 1;
         while (steps.get(durable).failed || steps.get(durable).decidedAt > time) {

@@ -15,8 +15,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * Compares the directories of a disk with a naive reference model, for small scripts in nested directories, every crash
- * instant and several outcomes of each.
+ * Compares the directories of a disk with a naive reference model. It runs small scripts in nested directories, crashes
+ * them at every instant, and checks several outcomes of each crash.
  */
 class NamesPropertyTest {
     private static final List<String> PATHS =

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs generated scripts on a loop-mounted image and on the model. The property {@code sim.disk.scripts} sets their number. */
+/** Runs generated scripts on a loop-mounted image and on the model. The property {@code sim.disk.scripts} sets the number of scripts. */
 @Tag("live")
 class RealFileSystemTest {
     private static final int SCRIPTS = Integer.getInteger("sim.disk.scripts", 150);
 
-    /** The number of seeds, each with other timing, in which the model must produce the real outcome at least once. */
+    /** The number of seeds to try, each with different timing. The model must produce the real outcome for at least one seed. */
     private static final int SEEDS = 2_000;
 
     private static final String RUNNER = "real_file_system.py";

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Generates valid {@link FileScript}s: a few durable files, and then random operations on them and on new ones. */
+/**
+ * Generates valid {@link FileScript}s. Each script creates a few durable files, and then performs random operations on
+ * those files and on new files.
+ */
 final class ScriptGenerator {
     private static final List<String> PATHS = List.of("a", "b", "c", "d/e", "d/f");
     private static final List<Integer> LENGTHS = List.of(1, 100, 700, 4096, 5000, 8192, 20_000, 70_000);

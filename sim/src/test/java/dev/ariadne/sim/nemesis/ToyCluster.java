@@ -58,7 +58,7 @@ final class ToyCluster implements SupervisorListener {
     /** Runs random faults for three seconds, heals them, and asserts that every node makes progress. */
     ToyCluster run() {
         FaultLimits limits = FaultLimits.upTo(3 * SECOND).withTargets(List.of("first", "none"));
-        // Only the kinds that the hashes in DeterminismTest were recorded with.
+        // Use only the kinds that the hashes in DeterminismTest were recorded with.
         FaultKind[] kinds = Stream.of(FaultKind.values())
                 .filter(kind -> kind != FaultKind.WALL_CLOCK && kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)
                 .toArray(FaultKind[]::new);

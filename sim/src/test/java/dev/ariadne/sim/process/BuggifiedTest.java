@@ -60,7 +60,7 @@ class BuggifiedTest {
         world.runUntil(150_000_000);
     }
 
-    /** Evaluates the buggify point on the loop at each of about 100 ticks, and in an actor that gets one job per tick. */
+    /** Evaluates the buggify point on the event loop at each of about 100 ticks, and in an actor that gets one job per tick. */
     private Supervisor begin(World world, double jobsRunAt, Buggify buggify) {
         Supervisor supervisor = new Supervisor(world, new SimNetwork(world), new SupervisorListener() {});
         supervisor.runJobsAt(jobsRunAt);
