@@ -13,7 +13,10 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
-/** Runs a fifth of the tries of a property in {@code mvn test}, and all tries with {@code -Dlive}, {@code -Dtest} or an IDE. */
+/**
+ * Makes {@code mvn test} run only a fifth of a property's tries. All tries run with {@code -Dlive}, with {@code -Dtest}
+ * or in an IDE.
+ */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("sampled")

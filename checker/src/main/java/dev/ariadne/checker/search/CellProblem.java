@@ -296,8 +296,9 @@ final class CellProblem extends Problem {
     }
 
     /**
-     * An operation that is not yet invoked needs its value at all earlier times. An open operation may already have
-     * taken effect.
+     * Returns the value's entry in {@code later}, or its entry in {@code open} if it has none. An operation that has
+     * not been invoked yet needs its value at all earlier times, whereas an open operation may already have taken
+     * effect.
      */
     private static int misleading(int value, int[] later, int[] open) {
         return later[value] == Columns.NEVER ? open[value] : later[value];

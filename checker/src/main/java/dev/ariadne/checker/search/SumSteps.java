@@ -89,7 +89,7 @@ final class SumSteps {
         while (steps.size() < sights.size()) {
             List<Integer> open = open();
             SumStep step = next(open);
-            boolean known = !failed.add(signature(step, open)); // a state that is entered twice has failed before
+            boolean known = !failed.add(signature(step, open)); // the search has already failed from a known state
             boolean done = !known && !endsTooEarly(step) && advance(step);
             while (!done) {
                 if (steps.isEmpty()) {

@@ -56,8 +56,8 @@ class ClojureTest {
     }
 
     /**
-     * Clojure recompiles a source that is not older than its classes, which would add a second or two to the first
-     * call.
+     * Clojure recompiles a source file unless it is older than its compiled classes. Recompiling would add a second or
+     * two to the first call.
      */
     @Test
     void sources_are_not_packaged_with_their_classes() {

@@ -23,8 +23,8 @@ class ModelsTest {
     private static final Pattern OPERATION = Pattern.compile("(\\w+) (.*) (OK|UNKNOWN) (.*)");
 
     /**
-     * Each operation is {@code function input outcome output}. The model must accept them in order, up to
-     * {@code refused}.
+     * Each operation is {@code function input outcome output}. The model must accept the operations in order, and must
+     * then reject {@code refused}.
      */
     @ParameterizedTest
     @CsvSource(

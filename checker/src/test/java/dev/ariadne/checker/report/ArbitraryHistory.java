@@ -9,7 +9,9 @@ import dev.ariadne.checker.model.Models;
 import java.util.List;
 import java.util.Random;
 
-/** A small history whose operations, responses and outcomes are chosen at random from those that a model supports. */
+/**
+ * A small history whose operations, responses and outcomes are chosen at random from the ones that a model supports.
+ */
 record ArbitraryHistory(String name, Model<?> model, History history) {
     private static final int PROCESSES = 4;
     private static final int OPERATIONS_MAX = 8;

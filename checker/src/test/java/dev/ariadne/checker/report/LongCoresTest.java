@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests cores of histories too long for brute force. Most must be minimal for every model, and none may claim too much.
+ * Tests cores of histories too long for brute force. For every model, most cores must be minimal, and no core may claim
+ * more than is true.
  */
 class LongCoresTest {
     private static final int STEP_BUDGET = 5_000_000;
@@ -87,7 +88,10 @@ class LongCoresTest {
         assertThat(cores).isEqualTo(1);
     }
 
-    /** Excludes queues of this length with duplicate dequeues, which no engine can decide. */
+    /**
+     * Returns the model names except the FIFO queue. No engine can decide a FIFO history of this length that has
+     * duplicate dequeues.
+     */
     static List<String> decidedNames() {
         return names().stream().filter(name -> !name.equals("fifo-queue")).toList();
     }
@@ -169,7 +173,7 @@ class LongCoresTest {
         return open;
     }
 
-    /** An operation that is open at a checkpoint is needed exactly when the query asks for it. */
+    /** An operation that is open at a checkpoint must count as needed if and only if the query requires it. */
     @Test
     void operation_that_is_open_at_a_checkpoint_may_be_needed() {
         Recorder recorder = new Recorder();
@@ -195,7 +199,10 @@ class LongCoresTest {
         }
     }
 
-    /** One client reads the whole string, and another reads one that ends in unwritten text or inside a piece. */
+    /**
+     * One client reads the whole string. Another client reads a string that ends with text that was never written, or
+     * that ends inside a piece.
+     */
     @ParameterizedTest
     @CsvSource({"0;1;2;3;4;5;6;7;8;9;?, ?", "0;1;2;3;4;5;6;7;8;9;…, ……", "0;1;2;3;4, 4"})
     void text_that_was_read_but_not_written_is_an_element(String read, String element) {
@@ -309,8 +316,8 @@ class LongCoresTest {
     }
 
     /**
-     * Requiring all completions up to some event changes nothing if no operation is relaxed, and restricts the query
-     * otherwise.
+     * Requiring all completions up to some event does not change a query in which no operation is relaxed. It makes any
+     * other query stricter.
      */
     @Property(tries = 1_000, seed = "1509")
     void query_about_the_last_part_requires_the_earlier_operations(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {

@@ -49,7 +49,7 @@ final class LongHistory {
             "counter",
             "mutex");
 
-    /** The approximate number of indeterminate operations, which is capped at a tenth of all. */
+    /** The approximate number of indeterminate operations. It is capped at a tenth of all operations. */
     private static final int LOST = 8;
 
     /** In a history this short, any response may be wrong. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads, checks and explains a long history in a heap that corresponds to 512 MB per million operations. */
+/** Reads, checks and explains a long history with a heap limit of 512 MB per million operations. */
 @Tag("live")
 class MemoryTest {
     private static final int OPERATIONS = 200_000;
@@ -70,7 +70,10 @@ class MemoryTest {
         System.out.flush();
     }
 
-    /** Each client writes a unique value, or reads the latest one at its completion. The last read is stale. */
+    /**
+     * Each client writes a unique value, or reads the value that is the latest when the read completes. The last read
+     * is stale.
+     */
     private static void write(String format, BufferedWriter lines) throws IOException {
         Random random = new Random(1);
         int[] writing = new int[CLIENTS];

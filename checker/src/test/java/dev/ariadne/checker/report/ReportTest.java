@@ -40,7 +40,7 @@ class ReportTest {
             2 read; 2 ok 1
             """;
 
-    /** Values that a page must show as text, although they are markup, script or terminal control sequences. */
+    /** Values that contain markup, script or terminal control sequences. A page must show them as plain text. */
     private static final List<String> HOSTILE = List.of(
             "</script><script>alert(1)</script>",
             "\"' onload=alert(1) '\"",

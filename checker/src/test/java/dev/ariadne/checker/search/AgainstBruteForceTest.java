@@ -86,8 +86,8 @@ class AgainstBruteForceTest {
     }
 
     /**
-     * A few clients of a store that applies operations at their completion, and sometimes responds at random or loses a
-     * write.
+     * A few clients of a faulty store. The store applies each operation at its completion, but sometimes returns a
+     * random response or loses a write.
      */
     private static final class Clients {
         private static final int PROCESSES = 3;

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 
 /**
  * The reference for small histories. It follows the definition of linearizability directly, and tries every order of
- * every selection of operations on all objects together.
+ * every subset of the operations, without partitioning them by object.
  */
 final class BruteForce {
     private final Model<Object> model;
@@ -44,7 +44,7 @@ final class BruteForce {
 
     /**
      * Returns whether {@code order}, which led to {@code states}, can be extended with all operations that completed by
-     * {@code event} and any that were open then.
+     * {@code event} and any subset of the operations that were open at that event.
      */
     private boolean existsOrder(int event, List<Operation> order, Map<Object, Object> states) {
         if (operations.stream().allMatch(each -> each.deadline() > event || order.contains(each))) {

@@ -57,8 +57,8 @@ class CheckerPitfallsTest {
     }
 
     /**
-     * Either operation may have written the first 1, but only the write can produce the second, at any position in the
-     * mask.
+     * Either operation may have written the first 1, but only the write can produce the second 1. This must hold at any
+     * position in the bit mask.
      */
     @ParameterizedTest
     @MethodSource("engines")

@@ -38,8 +38,8 @@ class ConfigurationsTest {
     }
 
     /**
-     * Adds all pairs of operations, of which none dominates another, and then all single operations, which dominate
-     * every pair.
+     * First adds a configuration for each pair of operations. None of these dominates another. Then adds a
+     * configuration for each single operation. Together, those dominate all the pairs.
      */
     @Test
     void only_minimal_rows_stay() {

@@ -41,7 +41,7 @@ class FrontierTest {
     }
 
     /**
-     * These rare seeds produce a successful operation that an over-approximated configuration has neither linearized
+     * These rare seeds produce an over-approximated configuration in which a successful operation is neither linearized
      * nor marked as required.
      */
     @ParameterizedTest
@@ -149,7 +149,7 @@ class FrontierTest {
         }
     }
 
-    /** The search needs no more of them than there are reads. The rest would exhaust memory. */
+    /** The search needs no more indeterminate writes than there are reads. Keeping the rest would exhaust memory. */
     @Test
     void indeterminate_writes_are_limited_to_the_number_of_their_readers() {
         for (long each = 0; each < 50_000; each++) {
@@ -190,8 +190,8 @@ class FrontierTest {
     }
 
     /**
-     * The first write must take effect. It cannot directly precede the third, which refuses its value, but it can
-     * precede the second, which no other operation needs.
+     * The first write must take effect. It cannot directly precede the third write, which refuses its value. It can
+     * precede the second write, although no other operation needs that one.
      */
     @Test
     void write_is_tried_if_it_hides_a_refused_value() {
@@ -295,7 +295,7 @@ class FrontierTest {
                 .hasMessage("not for k0");
     }
 
-    /** Generates {@code count} keys, of which the twelfth and a later one lose a write. */
+    /** Generates {@code count} keys. The twelfth key and one later key each lose a write. */
     private History keys(int count) {
         for (int key = 0; key < count; key++) {
             for (int value = 0; value < 20; value++) {

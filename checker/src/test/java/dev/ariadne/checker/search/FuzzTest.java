@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares all engines with brute force on all models. {@code -Dfuzz.histories=1000000} checks that many small
- * histories, and also sends one in 49 through the Clojure engines.
+ * histories, and also checks one history in 49 with the Clojure engines.
  */
 class FuzzTest {
     private static final int HISTORIES = Integer.getInteger("fuzz.histories", 4_000);

@@ -24,7 +24,7 @@ abstract class GeneratedHistory {
     /** The number of values generated so far. */
     private int values;
 
-    /** One in this many values is a repeat, or none if this is 0. */
+    /** One in this many values repeats an earlier value. If this is 0, no value repeats. */
     final int repeats;
 
     GeneratedHistory(Random random, int repeats) {

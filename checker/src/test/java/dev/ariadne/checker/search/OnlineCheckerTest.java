@@ -35,7 +35,10 @@ class OnlineCheckerTest {
         assertThat(end(begin("b", "put", "3"), Outcome.OK, null)).isEqualTo(Answer.NOT_LINEARIZABLE);
     }
 
-    /** The write can explain the value until it is known to have failed. An offline check blames the read. */
+    /**
+     * Online, the write can explain the value until the write is known to have failed. An offline check reports the
+     * violation at the read instead.
+     */
     @Test
     void failure_of_a_write_removes_an_explanation() {
         int write = begin("a", "put", "1");
@@ -47,8 +50,8 @@ class OnlineCheckerTest {
     }
 
     /**
-     * The checker had assumed that the compare-and-set succeeded. It can have failed only before the write that it was
-     * assumed to follow.
+     * The checker had assumed that the compare-and-set succeeded. The compare-and-set can have failed only if it ran
+     * before the write that it was assumed to follow.
      */
     @Test
     void response_may_contradict_the_assumed_outcome() {

@@ -175,7 +175,7 @@ class PartitionsTest {
         covers(truth.isEmpty());
     }
 
-    /** Joining all keys in advance gives the same verdict as joining only those that ranges span. */
+    /** Joining all keys in advance gives the same verdict as joining only the keys that range reads span. */
     @Property(tries = 3_000, seed = "6023")
     void online_check_reports_a_bad_range_read_in_time(
             @ForAll("storeHistories") History history, @ForAll @LongRange(max = 1_000) long seed) {

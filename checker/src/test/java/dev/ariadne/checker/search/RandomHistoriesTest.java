@@ -114,7 +114,7 @@ class RandomHistoriesTest {
                         .answer());
     }
 
-    /** The answer may be unknown because of blurring or the budget, but never wrong. */
+    /** The answer may be unknown because of blurring or the budget, but it must never be wrong. */
     @Property(tries = 20_000, seed = "20167")
     void blurred_online_check_is_never_wrong(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random =

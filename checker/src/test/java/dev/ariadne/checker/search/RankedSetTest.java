@@ -12,7 +12,10 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Events are ordered by ranks if they are dense, and by sorting if they are sparse in a long history. */
+/**
+ * Events are ordered by ranking if they are dense. They are ordered by sorting if they are spread thinly over a long
+ * history.
+ */
 class RankedSetTest {
     private static final int NEVER = Integer.MAX_VALUE;
 

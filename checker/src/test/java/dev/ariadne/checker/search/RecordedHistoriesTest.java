@@ -14,10 +14,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RecordedHistoriesTest {
-    /** Well under a second. */
+    /** A search with this budget takes well under a second. */
     private static final long STEP_BUDGET = 10_000;
 
-    /** Just-in-time linearization keeps more orders open than a search that may guess. */
+    /**
+     * Just-in-time linearization needs a larger budget, because it tracks more orders at once than a search that may
+     * guess.
+     */
     private static final long LINEAR_STEP_BUDGET = 100_000;
 
     static List<RecordedHistory> all() throws IOException {

@@ -71,7 +71,8 @@ class SinglePathSearchTest {
     }
 
     /**
-     * A write and a swap can both explain the first read. Only the second read shows that it was the write.
+     * A write and a swap can both explain the first read. Only the second read shows that the write is the correct
+     * explanation.
      *
      * @param open the number of other writes that stay open throughout
      */
@@ -95,7 +96,7 @@ class SinglePathSearchTest {
                 .isTrue();
     }
 
-    /** One wrong choice is detected immediately, and a later one only after 29 more choices. */
+    /** The search detects one wrong choice immediately. It detects a later wrong choice only after 29 more choices. */
     @ParameterizedTest
     @MethodSource("someChoices")
     void remembers_the_alternatives_tried_for_recent_choices(int between) {
@@ -122,7 +123,9 @@ class SinglePathSearchTest {
         return IntStream.range(0, 64);
     }
 
-    /** Adds a read that a swap seems to explain, until another read refutes that after {@code until} writes. */
+    /**
+     * Adds a read that a swap seems to explain. After {@code until} writes, another read rules out that explanation.
+     */
     private void misleads(int until) {
         int swap = invoke("cas", List.of(0L, 1L));
         int write = invoke("write", 1L);
@@ -158,7 +161,7 @@ class SinglePathSearchTest {
         assertThat(succeeds(REGISTER, operations, 20)).isFalse();
     }
 
-    /** Fifteen times, either a write or a swap can go first, and no combination works. */
+    /** There are fifteen choices between running a write or a swap first, and no combination of choices works. */
     @Test
     void never_retries_a_failed_configuration() {
         for (int i = 0; i < 1_000; i++) {
@@ -180,7 +183,7 @@ class SinglePathSearchTest {
         assertThat(steps).isLessThan(300);
     }
 
-    /** Nine values can be read in any order, before one that was never written. */
+    /** Nine values can be read in any order. A later read then returns a value that was never written. */
     @Test
     void takes_a_detour_with_all_configurations_when_stuck() {
         patience = 200;

@@ -118,13 +118,13 @@ public sealed interface Result {
 
     /**
      * The session is unknown or was evicted. This entry had no effect, but an earlier attempt at the operation may have
-     * had one.
+     * taken effect.
      */
     record SessionExpired() implements Result {}
 
     /**
      * The session has already applied a later operation. This entry had no effect, but an earlier attempt at the
-     * operation may have had one.
+     * operation may have taken effect.
      */
     record Superseded() implements Result {}
 

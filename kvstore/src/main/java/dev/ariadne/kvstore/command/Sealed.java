@@ -8,8 +8,8 @@ import dev.ariadne.raft.log.Bytes;
 import java.util.zip.CRC32C;
 
 /**
- * The envelope of every encoded value, which is called a form. A form consists of a kind byte, a version byte, the
- * contents, and a CRC-32C of all preceding bytes.
+ * Wraps every encoded value in an envelope. A value together with its envelope is called a form. A form consists of a
+ * kind byte, a version byte, the contents, and a CRC-32C of all preceding bytes.
  */
 @Internal
 public final class Sealed {

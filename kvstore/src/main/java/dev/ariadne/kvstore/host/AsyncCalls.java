@@ -12,9 +12,9 @@ public interface AsyncCalls {
      * Sends a request at most once.
      *
      * @param nanosMax how long to wait for the reply
-     * @return a future with the server's reply. If there is no reply, the future yields {@link KvReply.Refused} if the
-     *     request was definitely not sent, and {@link KvReply.Unknown} otherwise. It completes exceptionally only with
-     *     a {@link DeniedException}, if the server rejects the client's credentials.
+     * @return a future with the server's reply. If there is no reply, the future yields {@link KvReply.Refused} when
+     *     the request was definitely not sent, and {@link KvReply.Unknown} in all other cases. It completes
+     *     exceptionally only with a {@link DeniedException}, if the server rejects the client's credentials.
      */
     CompletableFuture<KvReply> callAsync(NodeId to, KvRequest request, long nanosMax);
 }

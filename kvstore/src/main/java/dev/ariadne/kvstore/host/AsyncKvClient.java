@@ -124,9 +124,10 @@ public final class AsyncKvClient implements Closeable {
         private @Nullable Throwable denial;
 
         /**
-         * The time at which {@link #alarm} wakes the client. Invariant: not later than {@code core.nextWake()}. It may
-         * be earlier, because an operation that finishes in time leaves its alarm to the next operation. Scheduling and
-         * cancelling an alarm for each operation would cost more than most operations do.
+         * The time at which {@link #alarm} wakes the client. Invariant: this time is not later than
+         * {@code core.nextWake()}. It may be earlier, because an operation that finishes in time leaves its alarm to
+         * the next operation. Scheduling and cancelling an alarm for each operation would cost more than most
+         * operations do.
          */
         private long alarmAt = Long.MAX_VALUE;
 

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchingCalls implements Calls, AsyncCalls {
     /**
-     * The maximum number of batches in flight to one server. The server can read one batch while it syncs the other.
+     * The maximum number of batches in flight to one server. The server can read one batch while it syncs the previous
+     * batch.
      */
     private static final int UNDER_WAY_MAX = 2;
 

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A blocking wrapper around {@link KvClient}. A call blocks until the operation ends: at the latest, until the
+ * A blocking wrapper around {@link KvClient}. A call blocks until the operation ends. At the latest, that is when the
  * operation timeout has expired and the request in flight has returned. A client runs one operation at a time, so each
  * thread needs its own client.
  */
@@ -34,8 +34,8 @@ public final class BlockingKvClient {
     }
 
     /**
-     * Returns a configuration with timeouts of five seconds per operation, which outlasts an election, and one second
-     * per attempt.
+     * Returns a configuration with a timeout of five seconds per operation and one second per attempt. Five seconds is
+     * longer than an election takes.
      */
     public static ClientConfig patient(List<NodeId> nodes) {
         return new ClientConfig(nodes, nanos(5_000), nanos(1_000), nanos(10), nanos(200), false);

@@ -11,8 +11,8 @@ public interface Calls {
      * Sends a request at most once and waits for the reply.
      *
      * @param nanosMax how long to wait
-     * @return the server's reply. If there is no reply, {@link KvReply.Refused} if the request was definitely not sent,
-     *     and {@link KvReply.Unknown} otherwise.
+     * @return the server's reply. If there is no reply, the result is {@link KvReply.Refused} when the request was
+     *     definitely not sent, and {@link KvReply.Unknown} in all other cases.
      * @throws DeniedException if the server rejects the client's credentials
      */
     KvReply call(NodeId to, KvRequest request, long nanosMax);

@@ -28,14 +28,16 @@ import org.jspecify.annotations.Nullable;
  * member's incarnation can be set only once. A node that reuses the ID with a different or wiped disk is therefore
  * rejected, both here and by every member that has applied the entry.
  *
- * <p>Admitting the node is safe even if it acknowledged votes or entries with an earlier disk. The entry with its new
- * incarnation is committed by a majority that does not include the node. So the node's vote cannot elect a candidate
- * that lacks this entry or any entry before it.
+ * <p>Admitting the node is safe even if it granted votes or acknowledged entries while it had an earlier disk. The
+ * entry with its new incarnation is committed by a majority that does not include the node. So the node's vote cannot
+ * elect a candidate that lacks this entry or any entry before it.
  */
 final class ClusterJoin {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(20).toNanos();
 
-    /** Long enough for all members to apply a change that one of them has acknowledged to a client. */
+    /**
+     * A delay that is long enough for all members to apply a change after one of them has acknowledged it to a client.
+     */
     private static final long SETTLING_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
@@ -130,8 +132,8 @@ final class ClusterJoin {
     private record JoinState(Identity self, Discovery discovery, Roster newest, Contact contact) {}
 
     /**
-     * Queries the members. If their responses prevent this node from joining, it retries briefly, because they may be
-     * out of date.
+     * Queries the members. If their responses prevent this node from joining, this method retries briefly, because the
+     * responses may be out of date.
      */
     private JoinState welcome(Function<Roster, Identity> who) throws IOException {
         long start = System.nanoTime();

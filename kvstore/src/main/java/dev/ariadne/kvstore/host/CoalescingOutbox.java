@@ -17,8 +17,8 @@ import java.util.TreeMap;
  */
 final class CoalescingOutbox implements Outbox {
     /**
-     * How long a commit index is delayed. Under load, entries are sent within this time, even to a follower that is
-     * paced.
+     * How long a message that only carries a commit index is delayed. Under load, the leader sends new entries within
+     * this time, even to a follower that {@link PacingOutbox} paces.
      */
     static final long COMMIT_NANOS_MAX = PacingOutbox.INTERVAL_NANOS;
 
@@ -28,7 +28,8 @@ final class CoalescingOutbox implements Outbox {
     private final Map<NodeId, Heartbeat> heartbeats = new TreeMap<>();
 
     /**
-     * The last {@code AppendEntries} without entries to each node, unless entries have been sent to that node since.
+     * For each node, the last {@code AppendEntries} message that has no entries. It is removed if entries are later
+     * sent to that node.
      */
     private final Map<NodeId, AppendEntries> commits = new TreeMap<>();
 
@@ -62,7 +63,10 @@ final class CoalescingOutbox implements Outbox {
         }
     }
 
-    /** Sends the heartbeats and starts the delay for commit indexes. Call this at the end of each loop iteration. */
+    /**
+     * Sends the heartbeats, and starts the delay for messages that only carry a commit index. Call this at the end of
+     * each loop iteration.
+     */
     void flush(long now) {
         sendAll(heartbeats);
         if (commits.isEmpty()) {
@@ -74,7 +78,7 @@ final class CoalescingOutbox implements Outbox {
         }
     }
 
-    /** Sends the commit indexes whose delay has expired. */
+    /** Sends the messages that only carry a commit index, once their delay has expired. */
     void wake(long now) {
         if (now < nextWake) {
             return;

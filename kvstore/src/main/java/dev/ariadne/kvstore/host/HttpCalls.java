@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A transport that sends each request as a {@code POST /v1/rpc}, over pooled connections. The JDK's HTTP client does
- * not retry a POST that may have arrived, so it meets the requirement of {@link KvRequest}.
+ * not retry a POST that may have arrived, so requests are never duplicated, as {@link KvRequest} requires.
  */
 public final class HttpCalls implements Calls, AsyncCalls {
     private static final List<Integer> DENIALS = List.of(401, 403);
@@ -101,8 +101,9 @@ public final class HttpCalls implements Calls, AsyncCalls {
     }
 
     /**
-     * Returns a carrier that sends batches with blocking calls. On two or fewer processors, the JDK would start a new
-     * thread for each asynchronous response. The carrier's HTTP client runs no user code, so it needs no thread pool.
+     * Returns a batch sender that uses blocking calls. With asynchronous calls on two or fewer processors, the JDK
+     * would start a new thread for each response. The sender's HTTP client runs no user code, so it needs no thread
+     * pool.
      */
     BatchingCalls.BatchSender carrier() {
         HttpClient direct = access.client()

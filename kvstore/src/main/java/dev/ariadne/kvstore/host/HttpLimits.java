@@ -18,8 +18,9 @@ import java.time.Duration;
  * @param bodyBytesMax the maximum size of one request body
  * @param bodiesBytesMax the maximum total size of the bodies of all pending requests, including partially received ones
  * @param pipelinedMax the maximum number of requests to read ahead on a connection while one request is executing
- * @param operationsMax the maximum number of concurrent client operations, and separately of concurrent requests from
- *     other nodes. Further requests are rejected immediately, which keeps the latency of the accepted ones low.
+ * @param operationsMax the maximum number of concurrent client operations. The same limit applies separately to
+ *     concurrent requests from other nodes. Further requests are rejected immediately, which keeps the latency of the
+ *     accepted ones low.
  * @param watchesMax the maximum number of concurrent watches. Every watch has to examine every change.
  * @param requestNanos how long a client may take to send a request, from its first byte
  * @param answerNanos how long a client may take to read a response
@@ -39,7 +40,7 @@ public record HttpLimits(
         long idleNanos) {
     /** The default limits. The body limit fits an encoded compare-and-set with the longest key and values. */
     public static final HttpLimits DEFAULT = new HttpLimits(
-            OpenFiles.share(4, 4096), // as many connections again may be open while they are rejected
+            OpenFiles.share(4, 4096), // as many more may be open while they are being rejected
             64 << 10,
             16 << 10,
             2 * KvOperation.VALUE_BYTES_MAX + KvOperation.KEY_BYTES_MAX + 1024,

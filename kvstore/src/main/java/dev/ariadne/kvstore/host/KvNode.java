@@ -59,10 +59,10 @@ public final class KvNode implements Closeable {
     private final NodeLoop loop;
     private final TcpTransport transport;
 
-    /** Feeds {@link #transport}. Used only on the node loop. */
+    /** Passes messages on to {@link #transport}. Used only on the node loop. */
     private final CoalescingOutbox outbox;
 
-    /** Feeds {@link #outbox}. Used only on the node loop. */
+    /** Passes messages on to {@link #outbox}. Used only on the node loop. */
     private final PacingOutbox pacing;
 
     private final ApiServer http;
@@ -92,7 +92,9 @@ public final class KvNode implements Closeable {
     /** The members known to this node; initially empty. Written only on the node loop. */
     private volatile AddressBook members = AddressBook.EMPTY;
 
-    /** The possible leaders: all members, or only this node while it knows no members. */
+    /**
+     * The nodes that may be the leader. These are all members, or only this node if it does not know any members yet.
+     */
     private volatile List<NodeId> candidates;
 
     /** The index of the newest snapshot that has been logged and counted. Used only on the node loop. */
@@ -249,7 +251,7 @@ public final class KvNode implements Closeable {
         }
     }
 
-    /** Writes both records one last time. The node loop must have stopped. */
+    /** Persists the commit index and the peers' acknowledgements one last time. The node loop must have stopped. */
     private void closeMark() throws IOException {
         mark(server.node().durableCommit());
         committed.close();

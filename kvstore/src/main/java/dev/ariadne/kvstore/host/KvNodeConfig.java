@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the node's ID, starting at 1
  * @param listen the address at which the node listens for other nodes
- * @param cluster the peer addresses of the initial members, in the order of their IDs and identical on all of them. For
- *     a joining node, the addresses of some current members. Once the node has a log, the membership in the log takes
- *     precedence.
+ * @param cluster the peer addresses of the initial members, in the order of their IDs. The list must be identical on
+ *     all initial members. For a joining node, it holds the addresses of some current members. Once the node has a log,
+ *     the membership in the log takes precedence.
  * @param joins whether a node with an empty directory joins an existing cluster instead of being an initial member
  * @param clients the address at which the node listens for clients; port 0 selects any free port
  * @param data the data directory

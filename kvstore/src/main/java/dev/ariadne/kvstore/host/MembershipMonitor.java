@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A background thread that monitors this node's own membership. It has two tasks.
  *
- * <p>On an initial member, it commits the node's incarnation once there is a leader. Until then, only the peers that
- * have connected to the node know its incarnation.
+ * <p>On an initial member, the thread commits the node's incarnation once there is a leader. Until then, only the peers
+ * that have connected to the node know its incarnation.
  *
  * <p>If the node has no leader or has applied its own removal, the thread asks the other members whether the node is
  * still a member. This is necessary because the cluster stops contacting a node that it has removed.
@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class MembershipMonitor implements Closeable {
     private static final long PAUSE_MILLIS = 300;
 
-    /** The number of consecutive checks without a leader before the peers are queried. This outlasts most elections. */
+    /**
+     * The number of consecutive checks without a leader before the peers are queried. These checks take longer than
+     * most elections.
+     */
     private static final int ALONE_MAX = 8;
 
     /**
@@ -112,8 +115,9 @@ final class MembershipMonitor implements Closeable {
     }
 
     /**
-     * Returns whether a majority has responded, and the newest response omits this node and is at least as recent as
-     * this node's own membership. A lagging minority might not know yet that the node was added.
+     * Returns whether this node has been removed. That requires responses from a majority. The newest response must
+     * also omit this node, and must be at least as recent as this node's own membership. A lagging minority might not
+     * know yet that the node was added.
      */
     private boolean isRemoved(Snapshot membership) {
         Discovery discovery =

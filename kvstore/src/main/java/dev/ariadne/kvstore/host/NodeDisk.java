@@ -101,8 +101,8 @@ final class NodeDisk implements Closeable {
     }
 
     /**
-     * Checks that the log and the configuration share at least one address. Members may move, join and leave, but a
-     * list without any overlap suggests the wrong directory.
+     * Checks that the log and the configuration have at least one member address in common. Members may move, join and
+     * leave, but a list without any overlap suggests that the node was started with the wrong directory.
      */
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
@@ -137,8 +137,8 @@ final class NodeDisk implements Closeable {
 
     /**
      * Asks the peers whether this disk belongs to the current cluster and is up to date. A responding peer must either
-     * have the incarnation that this log records for it, or accept this node's incarnation. The disk must also hold
-     * everything that this node has acknowledged to that peer.
+     * have the incarnation that this log records for it, or it must accept this node's incarnation. The disk must also
+     * hold everything that this node has acknowledged to that peer.
      *
      * <p>The cluster ID is not enough, because clusters that were created with the same addresses have the same ID. A
      * node from an earlier cluster would bring votes and entries that the current cluster never saw.

@@ -41,7 +41,7 @@ final class OutageDetector {
     /** The time of the last check. */
     private long looked;
 
-    /** On a leader, the time since which each silent member has not responded. */
+    /** On a leader, maps each unresponsive member to the time since which it has not responded. */
     private final Map<NodeId, Long> silentSince = new TreeMap<>();
 
     /** The members that have been reported as not responding. */

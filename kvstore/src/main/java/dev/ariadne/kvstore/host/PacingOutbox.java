@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  * entries at intervals, merged into one message. Commits do not wait for those voters, so pacing saves most of their
  * messages and syncs.
  *
- * <p>If a paced follower acknowledges an entry first, it becomes one of the fastest. A stalled follower therefore
- * delays commits by at most one interval.
+ * <p>If a paced follower is the first to acknowledge an entry, it becomes one of the fastest followers. A stalled
+ * follower therefore delays commits by at most one interval.
  *
  * <p>For Raft, this class is just a network that delays messages. Only the node loop may use it.
  */
 final class PacingOutbox implements Outbox {
     /**
-     * The minimum interval between messages with entries to a paced follower. Entries that are further apart are never
-     * delayed.
+     * The minimum interval between two messages that carry entries to a paced follower. Entries that are appended less
+     * often than this are never delayed.
      */
     static final long INTERVAL_NANOS = 4_000_000;
 
@@ -129,7 +129,7 @@ final class PacingOutbox implements Outbox {
         /** The highest index that the follower has acknowledged. */
         private long match;
 
-        /** The time from which the follower gets entries again, even if the quorum does not need it. */
+        /** The time at which the follower is next sent entries, even if the quorum does not need this follower. */
         private long due = Long.MIN_VALUE;
 
         /** The first delayed message. Invariant: null if and only if {@link #entries} is empty. */

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests to other nodes as {@code POST /v1/rpc}, on the event loops that serve this node's clients. This
- * costs a tenth as much as the JDK's HTTP client, which switches between threads.
+ * costs a tenth as much as using the JDK's HTTP client, which switches between threads.
  *
  * <p>Each call in flight has its own connection. Idle connections are reused, most recent first. A request is never
  * sent twice, because it may have arrived even if the connection closed without a response.
@@ -58,7 +58,7 @@ final class PeerCalls implements AsyncCalls {
     /** How long an idle connection is reused. This is shorter than the server's default idle timeout. */
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    /** More than enough for a page with the longest keys. */
+    /** The maximum size of a response. It is more than enough for a page with the longest keys. */
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
     private static final long COMPLAINT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -76,7 +76,7 @@ final class PeerCalls implements AsyncCalls {
     private final Bootstrap bootstrap;
     private final Map<Address, ConcurrentLinkedDeque<PeerConnection>> idle = new ConcurrentHashMap<>();
 
-    /** The servers with a successful TLS handshake and no closed connection since. */
+    /** The servers with which a TLS handshake has succeeded, and to which no connection has closed since then. */
     private final Set<Address> trusted = ConcurrentHashMap.newKeySet();
 
     /** The connection attempts in progress whose purpose is to test the TLS handshake. */

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 /**
  * Passes requests from an HTTP event loop to the node loop, and passes the replies back.
  *
- * <p>All requests that the event loop reads in one round become a single input to the node loop. All replies from one
- * iteration of the node loop become a single task for the event loop. One thread wake-up therefore serves many
- * requests. A long round is passed in several parts, so that disks and followers can work on one part while the next is
- * read.
+ * <p>A round is one pass of the event loop over its available input. All requests that it reads in one round become a
+ * single input to the node loop. All replies from one iteration of the node loop become a single task for the event
+ * loop. One thread wake-up therefore serves many requests. The requests of a long round are passed on in several parts,
+ * so that disks and followers can work on one part while the next is read.
  */
 final class RequestBridge {
     /** Handles requests on the node loop. */

@@ -173,9 +173,9 @@ public final class Security {
     }
 
     /**
-     * Like {@link #access()}, but also accepts a server certificate for {@code node-ID} that lacks the server's
-     * address. This applies only if the same CA signs the peer certificates. Another CA might sign a {@code node-1}
-     * certificate for any cluster.
+     * Like {@link #access()}, but also accepts a server certificate that names {@code node-ID} but not the server's
+     * address. This applies only if the CA that signs the server certificates also signs the peer certificates. Another
+     * CA might sign a {@code node-1} certificate for any cluster.
      *
      * @param nodes returns a node's client address
      */

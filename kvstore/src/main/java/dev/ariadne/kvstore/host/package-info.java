@@ -3,7 +3,7 @@
  * asynchronous Java clients.
  *
  * <p>Outside {@code /v1/}, the HTTP API is that of etcd's raftexample, with three differences: a PUT returns only after
- * it is committed, a GET is linearizable, and every node forwards requests to the leader. A response therefore holds
+ * it is committed, a GET is linearizable, and every node forwards requests to the leader. A response is therefore valid
  * for the whole cluster, regardless of the node that sent it.
  *
  * <p>A joining node gets the cluster ID from the members, generates a random incarnation, and commits it before it

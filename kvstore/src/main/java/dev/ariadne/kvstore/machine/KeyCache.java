@@ -9,12 +9,12 @@ import org.pcollections.TreePMap;
 
 /**
  * A write-back cache in front of the state machine's immutable tree of keys. Every update of the tree copies a path
- * through it. With the cache, a frequently written key incurs that cost only once.
+ * through it. With the cache, a frequently written key incurs that cost only once per write-back.
  */
 final class KeyCache {
     /**
-     * Small enough that writing the cache back takes a few milliseconds, and that the superseded values in the tree use
-     * little memory.
+     * The maximum number of cached updates. It is small enough that writing the cache back takes a few milliseconds,
+     * and that the superseded values in the tree use little memory.
      */
     static final int CHANGED_MAX = 2_048;
 

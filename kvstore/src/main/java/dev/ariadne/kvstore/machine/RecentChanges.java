@@ -32,8 +32,8 @@ final class RecentChanges {
     private int start;
 
     /**
-     * Invariant: at most {@link #max}. If there is more than one change, their total size is at most
-     * {@link #BYTES_MAX}. Their revisions are strictly increasing.
+     * The number of retained changes. Invariant: it is at most {@link #max}. If there is more than one change, their
+     * total size is at most {@link #BYTES_MAX}. Their revisions are strictly increasing.
      */
     private int count;
 

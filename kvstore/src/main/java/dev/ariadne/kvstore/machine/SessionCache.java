@@ -26,7 +26,10 @@ final class SessionCache {
         return last == null ? table.get(id) : last;
     }
 
-    /** Adds or updates a session. Adding may evict another session, so the table first needs the latest use of each. */
+    /**
+     * Adds or updates a session. Adding may evict another session, so the cache is written back first. The table then
+     * knows when each session was last used.
+     */
     void put(long id, Session session) {
         if (get(id) == null) {
             table = table().with(id, session);

@@ -27,7 +27,7 @@ public final class Sessions {
 
     /**
      * The session IDs by last use. Null until the table is full, because the order is only needed for eviction.
-     * Invariant: contains the same sessions as {@link #byId}, at most {@link #max}.
+     * Invariant: it contains the same sessions as {@link #byId}, and there are at most {@link #max} of them.
      */
     private final @Nullable TreePMap<Long, Long> byLastUse;
 

@@ -2,7 +2,8 @@
  * The replicated state machine: a sorted map, and the client sessions that deduplicate retries (§6.3 of the Raft
  * dissertation).
  *
- * <p>The state is immutable, so taking a snapshot only copies a reference. The cost comes when the snapshot is written.
+ * <p>The state is immutable, so taking a snapshot only copies a reference. The expensive work happens later, when the
+ * snapshot is written.
  *
  * <p>The sessions differ from the dissertation in two ways. A session has at most one outstanding operation, so it
  * stores only one result. Sessions are evicted in least-recently-used order instead of expiring, because replicas share

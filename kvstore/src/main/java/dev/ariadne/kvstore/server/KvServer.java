@@ -126,8 +126,8 @@ public final class KvServer {
     }
 
     /**
-     * Proposes an update or a membership change. A change of voters first waits until the new majority is known to
-     * respond.
+     * Proposes an update or a membership change. A change to the set of voters is delayed until a majority of the new
+     * voters is known to be responsive.
      */
     private void change(long now, KvRequest request, Consumer<KvReply> reply) {
         if (request.body() instanceof Administration.ChangeMembers members

@@ -25,11 +25,14 @@ import org.jspecify.annotations.Nullable;
  * Delays a change of voters until the leader knows that the new configuration has a responsive majority. Without such a
  * majority, the cluster could not commit anything, not even a change that reverts the configuration.
  *
- * <p>The leader sends a roll call to all members, and counts only those that respond after the change was requested. A
- * node that is to become a voter must also have caught up.
+ * <p>The leader sends a roll call (a request to respond) to all members, and counts only the members that respond after
+ * the change was requested. A node that is to become a voter must also have caught up.
  */
 final class VoterChanges {
-    /** The maximum lag of a learner that is promoted: about as many entries as arrive during the promotion. */
+    /**
+     * The maximum number of entries by which a learner may lag and still be promoted. About this many entries arrive
+     * during a promotion.
+     */
     private static final long LEARNER_LAG_MAX = 1_000;
 
     private static final class Waiting {
@@ -78,8 +81,8 @@ final class VoterChanges {
     }
 
     /**
-     * Takes over a change if it creates a new quorum. Returns false if the change does not affect the voters, or is
-     * invalid, or this node is not the leader. The caller then proposes the change directly.
+     * Queues a membership change if it creates a new quorum. Returns false if the change does not affect the voters, or
+     * is invalid, or this node is not the leader. The caller then proposes the change directly.
      */
     boolean take(long now, KvRequest request, ChangeMembers change, Consumer<KvReply> reply) {
         Configuration next = node.isLeader() ? after(change) : null;
@@ -126,8 +129,8 @@ final class VoterChanges {
     }
 
     /**
-     * Proposes the changes whose majority has responded, and rejects those that have waited for half an election
-     * timeout. The limit is that short because clients wait little longer than one election timeout.
+     * Proposes the changes whose majority has responded, and rejects the changes that have waited for half an election
+     * timeout. The limit is that short because clients wait only slightly longer than one election timeout.
      */
     void look(long now) {
         if (!waiting.isEmpty() && (!node.isLeader() || node.term() != term)) {
@@ -154,8 +157,8 @@ final class VoterChanges {
     }
 
     /**
-     * Returns the unavailable voters of each new voter set that lacks a majority. The list is empty if the change is
-     * safe.
+     * Finds the new voter sets that lack a responsive majority, and returns their unavailable voters. The list is empty
+     * if the change is safe.
      */
     private List<NodeId> missing(Configuration next, long call) {
         List<NodeId> present = node.present(call);

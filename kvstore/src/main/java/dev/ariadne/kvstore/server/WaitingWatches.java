@@ -17,7 +17,10 @@ final class WaitingWatches {
         final long deadline;
         final Consumer<KvReply> reply;
 
-        /** The remaining watch. Invariant: no matching change up to {@code watch.after()} is undelivered. */
+        /**
+         * The part of the watch that remains to be served. Invariant: every matching change up to {@code watch.after()}
+         * has been delivered.
+         */
         Watch watch;
 
         Waiting(RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs clients against one state machine behind a fake cluster that randomly loses, delays and refuses requests. An
- * operation that ends as done must take effect exactly once, a refused one never, and no operation twice.
+ * operation that ends as done must take effect exactly once. A refused operation must never take effect, and no
+ * operation may take effect twice.
  */
 class ExactlyOnceTest {
     private static final int CLIENTS = 3;

@@ -126,7 +126,7 @@ class PacingOutboxTest {
         out.heard(new Message.AppendEntriesResponse(NodeId.of(from), LEADER, TERM, true, index, EntryId.ZERO));
     }
 
-    /** Entries of a kibibyte, all but the last of which are committed. */
+    /** Returns a message with entries of one kibibyte each. All entries except the last are committed. */
     private static AppendEntries append(int to, long first, long last) {
         List<Entry> entries = LongStream.rangeClosed(first, last)
                 .mapToObj(index -> Entry.normal(TERM, index, Bytes.wrap(new byte[1024])))

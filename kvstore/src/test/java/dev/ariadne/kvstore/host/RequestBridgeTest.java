@@ -75,7 +75,7 @@ class RequestBridgeTest implements NodeLoop.Node, RequestBridge.Server {
         }
     }
 
-    /** Submits requests, and returns the request counts at which the node loop got an input. */
+    /** Submits requests, and returns how many had been submitted each time the node loop received an input. */
     private List<Integer> askMany(int count, List<CompletableFuture<KvReply>> replies) {
         List<Integer> inputs = new ArrayList<>();
         for (int i = 1; i <= count; i++) {

@@ -20,7 +20,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /**
- * Compares the state machine, and a replica that is restored from snapshots at random points, with {@link NaiveStore}.
+ * Compares the state machine with {@link NaiveStore}. It also compares a second replica, which is restored from
+ * snapshots at random points.
  */
 class KvMachinePropertyTest {
     private static final int SESSIONS_MAX = 3;

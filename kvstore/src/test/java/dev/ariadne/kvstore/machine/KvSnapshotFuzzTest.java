@@ -67,8 +67,8 @@ class KvSnapshotFuzzTest {
     }
 
     /**
-     * Removes, duplicates or mutates one record (with a recomputed checksum), and sometimes also mutates the whole
-     * snapshot.
+     * Removes, duplicates or mutates one record, and recomputes the checksum of a mutated record. Sometimes it also
+     * mutates the whole snapshot.
      */
     private static byte[] mutate(List<byte[]> records, RandomGenerator random) {
         Mutator mutator = new Mutator(random);

@@ -151,7 +151,7 @@ final class CommitOrder {
         if (backward.size() == 0) {
             return new int[0];
         }
-        int[] pairs = new int[placed + 2]; // per position: pairs that start there minus pairs that just ended
+        int[] pairs = new int[placed + 2]; // per position: pairs starting there minus pairs just ended
         for (int i = 0; i < backward.size(); i += 2) {
             pairs[places[backward.get(i)]]++;
             pairs[places[backward.get(i + 1)] + 1]--;

@@ -22,7 +22,7 @@ final class ListAccesses implements Accesses {
         this.versions = versions;
         this.seen = new boolean[history.size()];
         this.last = new boolean[history.steps()];
-        int[] later = new int[history.keyCount()]; // per key: the last transaction found to append to it, plus 1
+        int[] later = new int[history.keyCount()]; // per key: 1 plus the last appender that was found
         for (int step = history.steps() - 1; step >= 0; step--) {
             int transaction = history.transactionOf(step);
             if (!history.isRead(step)) {

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the transactions of a small history on a model database, in every order that a level allows, until one
- * reproduces the recorded reads. The levels differ only in when snapshots are taken, which transactions may commit
- * concurrently, and which time order applies.
+ * Runs the transactions of a small history on a model database. It tries every order that a level allows, until some
+ * order reproduces the recorded reads. The levels differ only in when snapshots are taken, which transactions may
+ * commit concurrently, and which time order applies.
  */
 final class BruteOrders {
     private enum Stage {

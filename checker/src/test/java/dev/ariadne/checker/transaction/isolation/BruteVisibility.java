@@ -9,7 +9,7 @@ import java.util.Objects;
 /**
  * Checks read atomic and causal consistency by their axioms (Biswas and Enea 2019), trying every order of a small
  * history. Each read must return the version of an earlier transaction, and every other visible writer of the key must
- * precede that one.
+ * precede that transaction.
  */
 final class BruteVisibility {
     private static final int INITIAL = -1;
@@ -118,8 +118,8 @@ final class BruteVisibility {
     }
 
     /**
-     * Returns the position before {@code at} of the transaction that left the key with the value that the read
-     * returned.
+     * Finds the transaction that left the key with the value that the read returned, and returns its position, which is
+     * before {@code at}.
      */
     private int source(int at, int read) {
         int key = history.key(read);

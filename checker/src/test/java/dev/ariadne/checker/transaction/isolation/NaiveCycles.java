@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cycles of a small history by the definitions of Adya's phenomena. It computes the dependency of every pair,
- * walks every cycle, and keeps for each component only those that no worse cycle implies.
+ * Finds the cycles of a small history by the definitions of Adya's phenomena. It computes the dependency between every
+ * pair of transactions and walks every cycle. For each component, it keeps only the cycles that are not implied by a
+ * worse cycle.
  */
 final class NaiveCycles {
     private static final List<String> KINDS = List.of("ww", "wr", "rw", "process", "realtime");
@@ -198,8 +199,8 @@ final class NaiveCycles {
     }
 
     /**
-     * Returns whether a write replaced the version that a read saw: the initial state, or one that the writer had also
-     * read.
+     * Returns whether a write replaced the version that a read saw. That version must be the initial state, or a
+     * version that the writer had also read.
      */
     private boolean replaced(int read, int write) {
         if (history.argument(read) == null) {
@@ -223,8 +224,8 @@ final class NaiveCycles {
     }
 
     /**
-     * Returns the element before an append in the longest read, or that read's last element if it does not show the
-     * append.
+     * Returns the element that precedes an append in the longest read. If that read does not show the append, returns
+     * the read's last element.
      */
     private @Nullable Object before(int key, int append) {
         List<?> longest = List.of();

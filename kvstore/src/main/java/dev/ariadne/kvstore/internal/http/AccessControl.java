@@ -5,8 +5,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes HTTP requests. A client's right follows from its bearer token (RFC 6750) or its certificate. The right
- * that a request needs follows from its method and path. If no credentials are configured, every client has all rights.
+ * Authorizes HTTP requests. A client's access level depends on its bearer token (RFC 6750) or its certificate. The
+ * level that a request needs depends on its method and path. If no credentials are configured, every client has all
+ * rights.
  *
  * <pre>
  * NOTHING      GET /health and GET /ready; GET /metrics on loopback
@@ -56,7 +57,7 @@ public final class AccessControl {
     }
 
     /**
-     * Returns the right that a client's credentials grant.
+     * Returns the access level that a client's credentials grant.
      *
      * @param authorization the {@code Authorization} header, or null if there is none
      * @param names the names in the client's verified certificate; empty if there is no certificate
@@ -68,7 +69,7 @@ public final class AccessControl {
         return byCertificate.compareTo(byToken) > 0 ? byCertificate : byToken;
     }
 
-    /** Returns the right of a client without credentials. */
+    /** Returns the access level of a client without credentials. */
     private AccessLevel unasked() {
         if (asks()) {
             return AccessLevel.NOTHING;
@@ -103,7 +104,7 @@ public final class AccessControl {
      * permitted.
      *
      * @param authorization the {@code Authorization} header, or null if there is none
-     * @param right the client's right
+     * @param right the client's access level
      */
     @Nullable
     ApiResponse objection(String method, String target, @Nullable String authorization, AccessLevel right) {

@@ -113,7 +113,7 @@ public final class HttpApi {
      * Handles a request without blocking.
      *
      * @param target the path and query as the client sent them
-     * @param right the client's right, which the caller has already checked against the method and target
+     * @param right the client's access level, which the caller has already checked against the method and target
      * @param gone completes when the client disconnects
      */
     CompletableFuture<ApiResponse> answer(

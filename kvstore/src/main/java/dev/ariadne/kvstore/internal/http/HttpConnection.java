@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles one client connection. It executes one request at a time, so both the responses (as HTTP requires) and the
- * effects are in request order. Pipelined requests are queued, and reading pauses when the queue is full. The next
- * request starts only after the previous response has been written, so a slow reader delays only itself.
+ * Handles one client connection. It executes one request at a time, so requests take effect in order. The responses are
+ * also in request order, as HTTP requires. Pipelined requests are queued, and reading pauses when the queue is full.
+ * The next request starts only after the previous response has been written, so a slow reader delays only itself.
  *
  * <p>A request that is malformed, too large or too slow gets an error response, and the connection is then closed.
  * Before closing, the handler discards further input for a while. Otherwise that input would cause a TCP reset, and the
@@ -81,7 +81,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** The {@link System#nanoTime} at which the current phase started. */
     private long phaseSince = System.nanoTime();
 
-    /** The error that the first request gets because the connection as a whole is rejected; null if the connection is accepted. */
+    /**
+     * If the connection as a whole is rejected, this is the error response to its first request. It is null if the
+     * connection is accepted.
+     */
     private @Nullable ApiResponse connectionRejection;
 
     /**

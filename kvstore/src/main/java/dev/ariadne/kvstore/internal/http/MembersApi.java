@@ -107,8 +107,8 @@ final class MembersApi {
     }
 
     /**
-     * Responds based on an up-to-date membership, by performing a linearizable read first. If that read fails, the
-     * local membership is used anyway.
+     * Performs a linearizable read first, so that the response is based on an up-to-date membership. If that read
+     * fails, the local membership is used anyway.
      */
     private CompletableFuture<ApiResponse> knowing(Function<Membership, CompletableFuture<ApiResponse>> answer) {
         return backend.readHere(new Get(Bytes.EMPTY)).thenCompose(anything -> told(answer));

@@ -33,8 +33,8 @@ final class PollingHandler implements IoHandler {
     private final Polling polling;
 
     /**
-     * Set before {@link #sockets} checks for tasks for the last time. An earlier task is seen by that check, and a
-     * later task wakes the loop, so no task is missed.
+     * This flag is set just before {@link #sockets} makes its final check for tasks. That check sees any task that was
+     * submitted earlier, and a task that is submitted later wakes the loop. No task is therefore missed.
      */
     private volatile boolean isAsleep;
 

@@ -72,7 +72,10 @@ final class RequestDecoder extends HttpRequestDecoder {
         }
     }
 
-    /** Netty leaves an incomplete request line in the buffer, so the buffer starts with that line, possibly after blank lines. */
+    /**
+     * Saves the beginning of the request line. Netty leaves an incomplete request line in the buffer, so the buffer
+     * starts with that line, possibly after blank lines.
+     */
     private void rememberPrefix(ByteBuf input) {
         int start = input.forEachByte(value -> Byte.toUnsignedInt(value) <= ' ');
         if (start < 0) {
@@ -97,7 +100,9 @@ final class RequestDecoder extends HttpRequestDecoder {
         return ((HttpRequest) super.createInvalidMessage()).setUri(targetPrefix());
     }
 
-    /** Rejects the request: a proxy and this server could disagree on where its body ends (request smuggling). */
+    /**
+     * Rejects the request, because a proxy and this server could disagree on where its body ends (request smuggling).
+     */
     @Override
     protected void handleTransferEncodingChunkedWithContentLength(HttpMessage message) {
         throw new IllegalArgumentException("a request must not have both Content-Length and Transfer-Encoding");

@@ -67,7 +67,7 @@ final class RequestReader {
     /** The path and query of {@link #head}. */
     private String target = "";
 
-    /** The right of the client that sent {@link #head}. */
+    /** The access level of the client that sent {@link #head}. */
     private AccessLevel right = AccessLevel.NOTHING;
 
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);

@@ -86,7 +86,7 @@ public final class V1Api {
      * Handles a request without blocking.
      *
      * @param query the query string including its question mark, or an empty string
-     * @param right the client's right
+     * @param right the client's access level
      * @param gone completes when the client disconnects
      */
     CompletableFuture<ApiResponse> answer(

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeMetrics {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
-    /** The histogram buckets, from the sync time of a fast disk up to an unacceptable latency. */
+    /** The histogram buckets. They range from the sync time of a fast disk up to an unacceptable latency. */
     private static final double[] SECONDS = {
         0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10
     };

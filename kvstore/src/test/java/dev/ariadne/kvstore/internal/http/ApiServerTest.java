@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 class ApiServerTest implements EmptyBackend {
     private static final int BODY_MAX = 1000;
 
-    /** The timeouts are long enough for a busy computer. Tests that wait for one run on a simulated machine. */
+    /** The timeouts are long enough for a busy computer. Tests that wait for a timeout run on a simulated machine. */
     private static final ConnectionLimits LIMITS =
             new ConnectionLimits(4, 256, 512, BODY_MAX, 3 * BODY_MAX, 3, seconds(6), seconds(20), seconds(30));
 

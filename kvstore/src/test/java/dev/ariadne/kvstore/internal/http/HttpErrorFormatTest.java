@@ -104,7 +104,10 @@ class HttpErrorFormatTest implements EmptyBackend {
         return response.substring(response.indexOf("\r\n\r\n") + 4);
     }
 
-    /** Sends the input twice, in one piece and with its beginning split into single bytes, and returns the last response to each. */
+    /**
+     * Sends the input twice, first in one piece and then with its beginning split into single bytes. Returns the last
+     * response of each run.
+     */
     private List<String> lastResponses(String input) {
         return List.of(lastResponse(input, 0), lastResponse(input, Math.min(100, input.length() - 1)));
     }
