@@ -20,8 +20,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a simulation with many seeds in parallel. Each run has its own world, and results are counted in the order of the seeds, so the report
- * does not depend on the number of threads, even if the batch stops early.
+ * Runs a simulation with many seeds in parallel. Each run has its own world, and results are counted in the order of the seeds, so the report does
+ * not depend on the number of threads, even if the batch stops early.
  */
 public final class Batch {
     /** Performs the run with a given index. */
@@ -70,8 +70,8 @@ public final class Batch {
      * Runs all seeds, and then the first seed again to check that it is deterministic.
      *
      * @param threads the number of concurrent runs
-     * @param hang the real time after which a run fails and ends the batch; time in which other programs had the processors does not count. A
-     *     spinning thread of a machine is named and ended, but a spinning test method cannot be stopped.
+     * @param hang the real time after which a run fails and ends the batch; time spent waiting for a processor does not count. A spinning thread
+     *     of a machine is reported and terminated, but a spinning test method cannot be stopped.
      */
     public static BatchReport run(Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang) {
         return run(simulation, seeds, budget, threads, hang, (ended, failed) -> {});

@@ -31,7 +31,7 @@ public record BatchReport(
         failures = List.copyOf(failures);
     }
 
-    /** Returns the report of a batch that consists of the given ones, in order. */
+    /** Combines the reports of several batches, in order, into one report. */
     public static BatchReport of(List<BatchReport> parts) {
         Reached checks = new Reached();
         Reached buggify = new Reached();
@@ -62,7 +62,7 @@ public record BatchReport(
         return never;
     }
 
-    /** Returns whether the batch had no events or reached none of its checks, so that passing proves nothing. */
+    /** Returns whether the batch had no events or reached none of its checks. A passing result then proves nothing. */
     public boolean isVacuous() {
         boolean nothingChecked = !checks.runsByName().isEmpty()
                 && checks.never().size() == checks.runsByName().size();

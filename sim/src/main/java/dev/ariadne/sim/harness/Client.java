@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The view that client code has of itself. Call its methods only from that code. */
+/** The handle through which test code on a client machine identifies itself and runs operations. Call its methods only from that code. */
 public final class Client {
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long PAUSE_MAX_MILLIS = 500;
@@ -59,8 +59,9 @@ public final class Client {
     }
 
     /**
-     * Runs an operation once, and returns whether it completed. After an exception, which goes to the client's log, it pauses for 20 to 500 ms,
-     * so that a loop does not use up all its operations during one outage. The operation may have taken effect although it failed.
+     * Runs an operation once, and returns whether it completed. If the operation throws an exception, this method writes it to the client's log and
+     * pauses for 20 to 500 ms. The pause keeps a loop from using up all its operations during one outage. A failed operation may still have taken
+     * effect.
      */
     public boolean attempt(Task operation) throws InterruptedException {
         Services.checkOnMachine("Client.attempt and Client.retry");

@@ -72,7 +72,7 @@ public final class Cluster {
         return join(node -> node.name() + ":" + port);
     }
 
-    /** Returns one text for each node, separated by commas. */
+    /** Applies a function to each node, and joins the results with commas. */
     public String join(Function<Node, String> text) {
         return nodes().stream().map(text).collect(Collectors.joining(","));
     }

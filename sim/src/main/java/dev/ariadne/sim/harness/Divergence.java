@@ -27,7 +27,7 @@ public record Divergence(
                 at < other.lines().size() ? other.lines().get(at) : null);
     }
 
-    /** Returns the next line of the first run that has one, or null if both runs end. */
+    /** Returns the next line of the first run, or that of the second run if the first has ended. Returns null if both runs have ended. */
     public @Nullable Line either() {
         return first == null ? second : first;
     }

@@ -5,13 +5,13 @@ import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the point at which two runs of a seed begin to differ, by repeating both runs with a part of their traces turned on. */
+/** Finds the point at which two runs of a seed begin to differ. It repeats both runs and traces only a range of their records. */
 @Internal
 public final class DivergenceFinder {
     /** The number of records before the suspected range that are traced as context. */
     private static final int CONTEXT = 16;
 
-    /** The number of records before the first different one that are searched for a difference in scheduling. */
+    /** How many records before the first differing record are searched for a difference in scheduling. */
     private static final int DETAILED_MAX = 4_096;
 
     private final Runner left;
@@ -52,8 +52,8 @@ public final class DivergenceFinder {
     }
 
     /**
-     * Compares the scheduling points, random numbers and clock reads up to a record that differs. A thread may have taken another branch long
-     * before a record shows it. Returns null if the runs agree up to that record this time, or differ too far back.
+     * Compares the scheduling points, random numbers and clock reads up to a record that differs. A thread may have taken another branch long before
+     * a record shows it. Returns null if the runs agree up to that record in this attempt, or if they already differ before the compared range.
      */
     public @Nullable Divergence inDetails(long record) throws IOException {
         for (long before = CONTEXT; before <= DETAILED_MAX; before *= 16) {

@@ -74,7 +74,7 @@ public record Excerpt(Fingerprint whole, List<Line> lines) {
         return at;
     }
 
-    /** Only details are compared by their stacks, because another JDK can write the same record from other calls. */
+    /** Stacks are compared only for details, because a different JDK can produce the same record through different calls. */
     private static boolean isSame(Line left, Line right, boolean isDetailed) {
         return left.record == right.record
                 && left.hash == right.hash

@@ -4,8 +4,8 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Distinguishes a run that hangs from one that is starved on a busy computer. It counts the time in which this JVM ran or was idle, and not
- * the time in which it waited for a processor.
+ * Distinguishes a run that hangs from one that is starved on a busy computer. It counts the time during which this JVM was running or idle, and
+ * excludes the time during which it waited for a processor.
  */
 final class FairClock {
     /** A JVM that uses less than 1/n of a processor counts as idle. */

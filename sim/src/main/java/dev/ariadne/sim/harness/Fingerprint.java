@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 @Internal
 public record Fingerprint(long seed, long hash, long records, List<Long> checkpoints) {
-    /** The number of records between two checkpoints. It is small enough to capture a stack for each record. */
+    /** The number of records between two checkpoints. The number is small enough that a stack can be captured for each record in between. */
     public static final int EVERY = 1_024;
 
     public static Fingerprint of(long seed, Trace trace, String verdict) {

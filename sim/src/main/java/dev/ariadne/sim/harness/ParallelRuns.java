@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class ParallelRuns<R> {
     private static final long POLL_MILLIS = 200;
 
-    /** How many runs each thread may be ahead of the first unfinished one. A result stays in memory until it is delivered. */
+    /**
+     * How many runs each thread may be ahead of the first unfinished run. The limit is needed because a result stays in memory until it is delivered.
+     */
     private static final int AHEAD_MAX = 16;
 
     /** How long a hanging run may take to end after it is interrupted. */
@@ -65,7 +67,7 @@ public final class ParallelRuns<R> {
         /**
          * Receives a run that exceeded the time limit. All later runs are discarded.
          *
-         * @param where has the stack at which the run hung
+         * @param where captures the stack at which the run hung
          * @param late the result that the run returned after it was interrupted, or null if it did not end
          */
         default void hung(long index, Throwable where, @Nullable R late) {
@@ -99,7 +101,7 @@ public final class ParallelRuns<R> {
     /**
      * Performs the runs with the indexes from 0 to {@code count - 1}.
      *
-     * @param hang the real time after which a run is interrupted; time in which other programs had the processors does not count
+     * @param hang the real time after which a run is interrupted; time spent waiting for a processor does not count
      */
     public static <R> void run(long count, LongFunction<R> run, int threads, Duration hang, Listener<R> listener) {
         new ParallelRuns<>(count, run, hang.toNanos(), listener).perform(threads);
@@ -139,7 +141,7 @@ public final class ParallelRuns<R> {
         ahead.release(workers.size());
     }
 
-    /** Waits for runs whose results are not needed. An interrupt could close a jar file that later runs share. */
+    /** Waits for runs whose results are not needed. They are not interrupted, because an interrupt could close a jar file that later runs share. */
     private void awaitSurplusRuns() throws InterruptedException {
         for (Worker worker : workers) {
             while (worker.isAlive() && !worker.isAbandoned) {

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 
-/** Runs the requested plan, and on other threads the plans that the shrinker is likely to request next. */
+/** Runs the plan that the shrinker requests. Meanwhile, other threads speculatively run the plans that it is likely to request next. */
 @Internal
 public final class ParallelTrials implements Trials, AutoCloseable {
     private final Predicate<Plan> fails;

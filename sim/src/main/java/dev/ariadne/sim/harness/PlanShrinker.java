@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public final class PlanShrinker<R> {
     private static final int TRIALS_MAX = 1_500;
 
-    /** The number of last faults that are tried alone, and the number of times at which each is tried. */
+    /** How many of the last faults are each tried as the only fault, and at how many different start times each is tried. */
     private static final int ALONE_MAX = 4;
 
     private final PlanRunner<R> runner;
@@ -56,7 +56,7 @@ public final class PlanShrinker<R> {
         this.onFailure = onFailure;
     }
 
-    /** Removes the faults and operations after a simulated time, which cannot have contributed to a failure at that time. */
+    /** Removes the faults and operations that come after the given simulated time, because they cannot have contributed to a failure at that time. */
     public static Plan upTo(Plan plan, long time) {
         return plan.withFaults(plan.faults().stream()
                         .filter(fault -> fault.at() <= time)
@@ -71,7 +71,10 @@ public final class PlanShrinker<R> {
         return shrink(failing, UnaryOperator.identity(), threads);
     }
 
-    /** Removes only faults from a plan that is known to fail, and then tries each of the last faults alone. */
+    /**
+     * Shrinks a plan that is known to fail by removing faults, and leaves its other parts unchanged. It then tries each of the last faults as the
+     * only fault.
+     */
     public Plan shrinkFaults(Plan failing) {
         Plan onlyFaults = new Plan(failing.scenario(), failing.seed(), new TreeMap<>(), failing.faults(), List.of());
         UnaryOperator<Plan> complete = part -> failing.withFaults(part.faults());
@@ -81,7 +84,8 @@ public final class PlanShrinker<R> {
     /** @param complete adds the parts of the plan that must not be removed */
     private Plan shrink(Plan start, UnaryOperator<Plan> complete, int threads) {
         try (ParallelTrials parallel = new ParallelTrials(part -> run(complete.apply(part)), threads)) {
-            // The additional trial is rejected, which records that the result may not be minimal.
+            // The shrinker may request one trial more than the limit. Rejecting that trial records that the result may
+            // not be minimal.
             return Shrinker.shrink(
                     start,
                     (part, next) -> part.equals(start) || trial(complete.apply(part), () -> parallel.fails(part, next)),
@@ -89,7 +93,10 @@ public final class PlanShrinker<R> {
         }
     }
 
-    /** Moves each of the last faults to the times of the first ones. Early faults often only delay the clients until the fault that matters. */
+    /**
+     * Tries each of the last faults as the only fault, at the start times of the first faults. Early faults often do nothing but delay the clients
+     * until the relevant fault happens.
+     */
     private Plan tryAlone(Plan plan) {
         List<TimedFault> faults = Switches.otherFaults(plan);
         for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
@@ -109,7 +116,7 @@ public final class PlanShrinker<R> {
         return hasBudget() && report(plan, run(plan));
     }
 
-    /** Returns false if a limit stopped the removal of parts, so that some remaining parts may be unnecessary. */
+    /** Returns false if a limit ended the shrinking early, in which case some remaining parts of the plan may be unnecessary. */
     public boolean isMinimal() {
         return isMinimal;
     }

@@ -80,7 +80,7 @@ public final class Sim {
     /** The picks and faults of this run so far. */
     private Plan plan;
 
-    /** Says which picks and faults are given, and from when the run generates faults. */
+    /** Specifies which picks and faults are predetermined, and the time from which the run generates its own faults. */
     private final Branch branch;
 
     private final Plan given;
@@ -217,9 +217,9 @@ public final class Sim {
     }
 
     /**
-     * Waits until the servers are ready, and runs the clients under faults. When the clients have finished or the {@linkplain Faults#during
-     * fault window} is over, it ends all faults. It returns when the clients have finished and the servers are ready again. Each of these waits
-     * fails the run after the {@link #timeout}.
+     * Waits until the servers are ready, and runs the clients under faults. When the clients have finished or the
+     * {@linkplain Faults#during fault window} is over, it ends all faults. It returns when the clients have finished and the servers are ready again.
+     * The run fails if any of these waits exceeds the {@link #timeout}.
      *
      * @throws IllegalArgumentException if one of the fault kinds cannot occur on this run's machines
      */
@@ -473,7 +473,7 @@ public final class Sim {
 
     // Checks.
 
-    /** Names statements that the run should reach; see {@link Checks#declare}. */
+    /** Declares the names of checks that the run should reach; see {@link Checks#declare}. */
     public void declare(String... names) {
         checks.declare(names);
     }
@@ -537,13 +537,16 @@ public final class Sim {
         advance(null, time);
     }
 
-    /** Advances simulated time until a condition holds or the time is up, and returns whether it holds. It is checked after every event. */
+    /**
+     * Advances simulated time until a condition holds or the time is up, and returns whether the condition holds. The condition is checked after
+     * every event.
+     */
     public boolean runUntil(BooleanSupplier condition, Duration atMost) {
         return advance(condition, atMost);
     }
 
     /**
-     * Advances simulated time until a condition holds. After the timeout, it fails with the state of each machine.
+     * Advances simulated time until a condition holds. After the timeout, the run fails with a message that shows the state of each machine.
      *
      * @param description completes the phrase "waiting until"
      */
@@ -551,7 +554,10 @@ public final class Sim {
         Waits.await(this, description, timeout, condition);
     }
 
-    /** Advances simulated time until ordinary assertions pass, trying every 10 ms. After the timeout, it fails with their last message. */
+    /**
+     * Advances simulated time until ordinary assertions pass, trying every 10 ms. After the timeout, the run fails with the message of the last
+     * failed assertion.
+     */
     public void eventually(Duration timeout, Runnable assertions) {
         Waits.eventually(this, timeout, assertions);
     }
@@ -591,7 +597,10 @@ public final class Sim {
         violated("Budget", what);
     }
 
-    /** Does not throw inside an event, where the program might catch the error. The event loop notices the violation instead. */
+    /**
+     * Unwinds the test if there is a violation. Inside an event, where the program might catch the error, this method does not throw. The event loop
+     * detects the violation instead.
+     */
     private void stopIfViolated() {
         Violation violation = checks.violation();
         if (!running && violation != null) {
@@ -609,7 +618,7 @@ public final class Sim {
         atEnd.push(action);
     }
 
-    /** Names the thread of a machine that is running. Any thread may call this, and the result may be stale. */
+    /** Returns the name of the simulated thread that is currently running. Any thread may call this, and the result may be stale. */
     @Internal
     public Optional<String> runningThread() {
         Machines present = machines;
@@ -664,7 +673,7 @@ public final class Sim {
         return nemesis.countsByKind();
     }
 
-    /** Returns whether the test has called {@link #run(Faults)}, so that it is meaningless if no fault ever happens. */
+    /** Returns whether the test has called {@link #run(Faults)}. Such a test is meaningless if no fault ever happens. */
     public boolean requiresFaults() {
         return workload.requiresFaults();
     }

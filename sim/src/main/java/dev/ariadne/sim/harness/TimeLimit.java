@@ -6,8 +6,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * A limit on real time for work that keeps a processor busy. Time in which other programs had the processors does not count, so a busy
- * computer gets as far as an idle one. Thread-safe.
+ * A limit on real time for CPU-bound work. Time spent waiting for a processor does not count, so a busy computer completes as much work as an idle
+ * one. This class is thread-safe.
  */
 @Internal
 public final class TimeLimit {

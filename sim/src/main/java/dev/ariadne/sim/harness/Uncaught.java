@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
- * Reports an uncaught exception in a process as a violation. A process may halt, and while faults are active, its boot may fail with an
- * {@code IOException}.
+ * Reports an uncaught exception in a process as a violation. Two cases are not violations: a process that halts, and a boot that fails with an
+ * {@code IOException} while faults are active.
  */
 final class Uncaught implements SupervisorListener {
     private final Checks checks;

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reports work that a test method leaves behind, so that assertions which never ran do not count as passed. */
+/** Reports work that is unfinished when a test method returns, so that assertions which never ran do not count as passed. */
 @Internal
 public final class UnfinishedWork {
-    /** Enough for code that never waits. */
+    /** Enough simulated time to complete code that never waits. */
     private static final Duration GRACE = Duration.ofMillis(1);
 
     private static final String REMEDY =

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits in simulated time, and explains a wait that times out. */
 final class Waits {
-    /** Assertions that fail are too expensive to run after every event. */
+    /** The interval between attempts. Failing assertions are too expensive to run after every event. */
     private static final Duration POLL = Duration.ofMillis(10);
 
     private Waits() {}

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The servers and clients of a run. It starts them in order, keeps faults going while clients work, and waits for both. */
+/** The servers and clients of a run. It starts them in order, injects faults while the clients work, and waits for the servers and the clients. */
 final class Workload {
     private static final String TIMEOUT_REMEDY = "\nIf it only needs more time, raise the limit with sim.timeout.";
 

@@ -21,9 +21,8 @@ import org.opentest4j.TestAbortedException;
 final class BatchResults implements Batch.Listener {
     private static final int KINDS_MAX = 10;
 
-    // After the last new kind of failure, the batch stops at the first of these limits. They count simulated work and
-    // not real time, so the
-    // same seeds run on every computer.
+    // After the last new kind of failure has appeared, the batch stops as soon as it reaches one of these limits. The
+    // limits count simulated work instead of real time, so the same seeds run on every computer.
     private static final int REPEATS_MAX = 10;
     private static final int SEEDS_MAX = 100;
     private static final long EVENTS_MAX = 5_000_000;
@@ -34,8 +33,8 @@ final class BatchResults implements Batch.Listener {
     /**
      * The runs that failed in one way.
      *
-     * @param seeds the ordinary seeds among them
-     * @param derived the seeds of the others, which a strategy has derived from earlier runs
+     * @param seeds the seeds of the ordinary runs in the group
+     * @param derived the seeds of the other runs, which a strategy has derived from earlier runs
      */
     record Group(RunResult first, List<Long> seeds, List<Long> derived) {}
 
@@ -71,14 +70,14 @@ final class BatchResults implements Batch.Listener {
         this.keepsGoing = keepsGoing;
     }
 
-    /** Announces that the next runs are a generation of a strategy, which then receives them. */
+    /** Announces that the next runs form one generation of a strategy. The strategy then receives their results. */
     void expect(Strategy source, List<Branch> generation) {
         strategy = source;
         pending.addAll(generation);
         endedBefore = endedInAll;
     }
 
-    /** Reports the progress of the current generation alone, because the number of all runs is not known. */
+    /** Restarts progress reporting for the current generation only, because the total number of runs is not known. */
     void restartProgress(Batch.Listener ofGeneration) {
         progress = ofGeneration;
         endedBefore = 0;
@@ -155,7 +154,7 @@ final class BatchResults implements Batch.Listener {
         return List.copyOf(groups.values());
     }
 
-    /** Returns the seeds that have run with the faults that they generate, and were not skipped. */
+    /** Returns the seeds that were not skipped and that ran with their own generated faults. */
     List<Long> ordinarySeeds() {
         return ordinary.stream().filter(seed -> !skipped.containsKey(seed)).toList();
     }

@@ -107,7 +107,10 @@ final class Diagnosis {
                 : command.with("sim.faults", FaultSelection.of(part, plan(whole)));
     }
 
-    /** Reports a run whose faults have been shrunk. If the failure is a race, it first shrinks the schedule, which only a plan file can replay. */
+    /**
+     * Reports a run whose faults have been shrunk. If the failure is a race, this method first shrinks the schedule. A shrunk schedule can be
+     * replayed only from a plan file.
+     */
     private FailureReport report(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
         boolean isRepeatable = traced.result().isSameRun(shrunk.run());
         Optional<FaultShrinker.Shrunk> race = shrinkTime.isZero() || !isRepeatable

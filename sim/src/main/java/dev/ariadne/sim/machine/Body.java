@@ -16,7 +16,7 @@ interface Body {
 
     void giveBack(ProgramSpace space);
 
-    /** Whether the test cannot wake the threads of the process. */
+    /** Returns true if the test is unable to wake the threads of the process. */
     boolean isAlone();
 
     /** Whether every uncaught exception fails the run. */

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
 final class ClassPath {
-    /** Jars that a build tool, an IDE or an agent adds. Machines do not see them, so that a seed does not depend on how the test was started. */
+    /**
+     * Matches the jars that a build tool, an IDE or an agent adds. Machines do not see them, so that the result of a seed does not depend on how the
+     * test was started.
+     */
     private static final Pattern LAUNCHER =
             Pattern.compile("/(surefire[^/]*|maven-surefire-common[^/]*|common-(java5|junit)[^/]*"
                     + "|gradle-worker[^/]*|idea_rt|junit[56]?-rt|junit-platform-(console|reporting)-\\d[^/]*|open-test-reporting[^/]*"
@@ -34,7 +37,7 @@ final class ClassPath {
 
     private ClassPath() {}
 
-    /** Reads the JVM's class path, which a simulated thread could not do. */
+    /** Triggers the reading of the JVM's class path in advance, because a simulated thread cannot read it. */
     static void load() {}
 
     /** Adds jars and directories of classes. */
@@ -55,7 +58,7 @@ final class ClassPath {
         return LAUNCHER.matcher(resource.getPath()).find();
     }
 
-    /** Returns the value of {@code java.class.path} for a program that a loader finds. */
+    /** Returns the value of {@code java.class.path} for a program whose classes come from the given loader. */
     static String property(ClassLoader loader) {
         return entriesOf(loader).stream()
                 .map(Path::toString)

@@ -38,7 +38,7 @@ final class CodeLocation {
         if (text.startsWith(JAR) && text.contains(JAR_END)) {
             return text.substring(0, text.lastIndexOf(JAR_END) + JAR_END.length());
         }
-        // The URL may escape characters of the name, so count its segments.
+        // The URL may escape characters of the name, so count the name's path segments instead of its characters.
         int end = text.length();
         for (int segments = 1 + CharMatcher.is('/').countIn(name); segments > 0; segments--) {
             end = text.lastIndexOf('/', end - 1);

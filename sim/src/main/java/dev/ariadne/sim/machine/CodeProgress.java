@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Inspects how far the code given to {@link Machine#run} has come. Call these methods only while the simulation is not running. */
+/** Inspects the progress of the code that was passed to {@link Machine#run}. Call these methods only while the simulation is not running. */
 @Internal
 public final class CodeProgress {
     /** The JDK methods in which a server waits for clients. */

@@ -20,13 +20,13 @@ final class Failures {
     private final ActivityRecorder activities;
     private boolean hasFailed;
 
-    /** A failure that has not been thrown yet. Its event is lost if the process is killed or the test ends first. */
+    /** A failure that has not been thrown yet. The event that would throw it is lost if the process is killed or the test ends first. */
     private @Nullable MachineFailure pending;
 
     /** Failed assertions that futures have stored and that the program has not retrieved. */
     private final List<Captured> captured = new ArrayList<>();
 
-    /** Places of the assertions that the program has retrieved and wrapped in an uncaught exception. */
+    /** The source locations of failed assertions that the program has retrieved and wrapped in an uncaught exception. */
     private final List<String> warnedPlaces = new ArrayList<>();
 
     private record Captured(String thread, Throwable assertion) {}
@@ -83,7 +83,10 @@ final class Failures {
         }
     }
 
-    /** Notes that a warning shows an exception. If it wraps an assertion, the warning also covers other tasks that fail there. */
+    /**
+     * Records that an exception has been reported as a warning. If the exception wraps a failed assertion, the warning also covers other tasks that
+     * fail at the same source location.
+     */
     void reportedAsWarning(Throwable thrown) {
         Throwable assertion = assertion(thrown);
         if (assertion != null) {

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The first process uses aliases too, so that it behaves like all later ones. All names here are internal names.
  */
 final class GeneratedClasses {
-    /** The JVM unloads the classes of a loader only all together, so a space with this many generated classes is discarded. */
+    /** The JVM can unload the classes of a loader only all at once, so a space is discarded when it has this many generated classes. */
     private static final int CLASSES_MAX = 20_000;
 
     private final ProgramSource program;
@@ -48,8 +48,8 @@ final class GeneratedClasses {
     }
 
     /**
-     * Whether a name is one that only generated code can refer to. The references of classes on the class path cannot be renamed, because the
-     * JVM resolves them once for all processes. Generators put a {@code $} in their names, and so does a compiler for a nested class.
+     * Returns whether only generated code can refer to a name. References in classes from the class path cannot be renamed, because the JVM resolves
+     * them once for all processes. Code generators put a {@code $} in the names of their classes, but so does a compiler for a nested class.
      */
     private boolean mayHaveAlias(String type) {
         int dollar = type.lastIndexOf('$');

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Initializes the classes of a {@link ProgramSpace} as the JVM would (JVMS 5.5): once, on one thread, while other threads wait.
  *
- * <p>The classes of a test run in several processes at once. Each process then has its own copy of a class's static fields, which is swapped in
- * when the process uses the class. Enums, and classes that the test itself initializes, have one copy for all, because their objects pass
+ * <p>The classes of a test run in several processes at once. Each process then has its own copy of a class's static fields, which is swapped in when
+ * the process uses the class. Enums, and classes that the test itself initializes, have one copy that all processes share, because their objects pass
  * between the test and its machines.
  */
 final class Initializers {
     /** The static state of one class in one process. */
     private static final class Copy {
-        /** The process, or {@link InitHooks#READY} if all share this copy. */
+        /** The process that owns this copy, or {@link InitHooks#READY} if all processes share it. */
         final Object owner;
 
-        /** The values while another copy is in the fields. */
+        /** The saved field values of this copy, while the class's fields hold another copy. */
         @Nullable
         Object[] saved = {};
 

@@ -38,7 +38,7 @@ public final class Machine {
     /** Null unless the test has declared this machine a server. */
     private @Nullable Server server;
 
-    /** The incarnation that the test has stopped, which only the test may replace. */
+    /** The incarnation that the test has stopped. Only the test may restart the machine after that. */
     private int heldIncarnation = -1;
 
     /** The first failure of a process of this machine that has not ended the run yet. */
@@ -67,21 +67,22 @@ public final class Machine {
 
     // The program.
 
-    /** Sets an environment variable, from the next start on. */
+    /** Sets an environment variable. It takes effect at the next start. */
     public Machine environment(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
-    /** Sets a system property, from the next start on. */
+    /** Sets a system property. It takes effect at the next start. */
     public Machine property(String property, String value) {
         properties.put(property, value);
         return this;
     }
 
     /**
-     * Allows native code from the next start on, in addition to zstd-jni, snappy-java and lz4-java. Allow only code that computes: native I/O,
-     * clocks and threads bypass the simulation. The system property {@code sim.native} holds a comma-separated list for all machines.
+     * Allows native code from the next start on, in addition to zstd-jni, snappy-java and lz4-java. Allow only code that performs pure computation,
+     * because native I/O, clocks and threads bypass the simulation. The system property {@code sim.native} holds a comma-separated list for all
+     * machines.
      *
      * @param name a part of a library's file name, such as {@code brotli}, or the name of a function for foreign calls
      */
@@ -242,12 +243,15 @@ public final class Machine {
                         () -> machines.supervisor().resume(id));
     }
 
-    /** Moves the wall clock forward, or back by a negative time. The monotonic clock and timeouts are not affected. */
+    /** Moves the wall clock forward, or backward if the duration is negative. The monotonic clock and timeouts are not affected. */
     public void setClock(Duration by) {
         machines.supervisor().setWallClock(id, by.toNanos());
     }
 
-    /** Makes both clocks run fast by the given parts per million, or slow if negative. Zero restores their speed. */
+    /**
+     * Makes the wall clock and the monotonic clock run faster by the given parts per million, or slower if the value is negative. Zero restores their
+     * normal speed.
+     */
     public void drift(long ppm) {
         machines.supervisor().drift(id, ppm);
     }
@@ -289,7 +293,7 @@ public final class Machine {
         return inspect(directory).list(directory);
     }
 
-    /** Traces the test's interest in a path, which helps the failure report to rank lost writes. */
+    /** Records in the trace that the test has accessed a path. The failure report uses this to rank lost writes. */
     private TestFiles inspect(String path) {
         machines.world().trace().tell(machines.world().now(), "inspect", id, id, path);
         return machines.files(id);

@@ -229,7 +229,7 @@ final class MachineFiles extends FileCalls {
         }
     }
 
-    /** Writes back the stores to mappings, as the operating system does however a process ends. */
+    /** Writes modified memory-mapped pages back to their files. An operating system does this regardless of how a process ends. */
     void writeBackMappings(SimDisk disk) {
         disk.aside(() -> {
             files.close();

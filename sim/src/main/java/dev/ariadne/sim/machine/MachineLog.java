@@ -3,7 +3,7 @@ package dev.ariadne.sim.machine;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** The lines that all processes of a machine have printed. A very long log keeps only its end. */
+/** The lines that all processes of a machine have printed. Only the end of a very long log is kept. */
 final class MachineLog {
     private static final int CHARS_MAX = 8 << 20;
 

@@ -378,7 +378,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         }
     }
 
-    /** Returns the non-daemon threads with work to do if all threads are blocked permanently. Otherwise returns an empty list. */
+    /** If all threads are blocked permanently, returns the non-daemon threads that still have work to do. Otherwise returns an empty list. */
     private List<SimThread> waitingForGood() {
         return exit != null || isOver || !threads.isStuck()
                 ? List.of()
@@ -387,7 +387,7 @@ final class MachineProcess implements Booted, ThreadOwner {
                         .toList();
     }
 
-    /** Is called when the test has ended, and so can no longer wake the code that it runs here. */
+    /** Is called when the test has ended. From then on, the test cannot wake the test code that runs in this process. */
     void testIsOver() {
         assertions.reportRemaining();
         machine.keep(failures.unreported());

@@ -71,7 +71,7 @@ public final class Machines {
         interleavesFields = true;
     }
 
-    /** Adds a machine for the programs of the current thread's context class loader. */
+    /** Adds a machine that loads its programs through the current thread's context class loader. */
     public Machine add(String name) {
         return add(name, Thread.currentThread().getContextClassLoader());
     }

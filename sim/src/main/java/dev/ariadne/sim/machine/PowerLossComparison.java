@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records what each power loss discards on one machine of a traced run. It compares the files that a mere kill would have left with the
- * files that the power loss left, so it does not depend on the disk model. It reads only copies of the disk.
+ * Records what each power loss discards on one machine of a traced run. It compares the files after the power loss with the files as they would have
+ * been if the process had only been killed. It is therefore independent of the disk model. It reads only copies of the disk.
  */
 final class PowerLossComparison {
     private static final int PAGE = 4_096;

@@ -9,13 +9,16 @@ import java.util.concurrent.locks.LockSupport;
 final class ProcessControl {
     private ProcessControl() {}
 
-    /** Runs an action at once, or as the next event if the caller is on a machine. Code on a machine waits for it; a log reader cannot. */
+    /**
+     * Runs an action immediately, or as the next event if the caller is on a machine. Code on a machine waits for the action to complete, but a log
+     * reader cannot wait.
+     */
     static void run(World world, Runnable action) {
         if (Guest.of(Thread.currentThread()) == null) {
             action.run();
             return;
         }
-        if (world.isEvaluatingElsewhere()) { // the condition of runUntil; the action precedes the next event
+        if (world.isEvaluatingElsewhere()) { // called from runUntil's condition; runs before the next event
             world.finish(action);
             return;
         }

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the Antithesis assertions of one process to the checks of the run, and writes its events to the machine's log. As under Antithesis, a
- * failed assertion throws nothing, so the program cannot catch it.
+ * Adds the Antithesis assertions of one process to the checks of the run, and writes its events to the machine's log. As on the Antithesis platform,
+ * a failed assertion does not throw an exception, so the program cannot catch it.
  */
 final class ProgramAssertions implements AntithesisHooks.Listener {
     private record Failure(String name, String description, AssertionError stack) {}
@@ -21,7 +21,10 @@ final class ProgramAssertions implements AntithesisHooks.Listener {
     private final String machine;
     private final Consumer<String> log;
 
-    /** The failures whose details are being formatted. That runs the program's JSON library, during which the process or the run can end. */
+    /**
+     * The failures whose details are being formatted. Formatting calls the program's JSON library, and the process or the run can end during that
+     * call.
+     */
     private final List<Failure> unreported = new ArrayList<>();
 
     ProgramAssertions(Checks checks, ThreadedHost host, String machine, Consumer<String> log) {
@@ -61,7 +64,7 @@ final class ProgramAssertions implements AntithesisHooks.Listener {
         SimThread.simulate(() -> write("event " + name + " " + json));
     }
 
-    /** Reports the failures whose details were never formatted. The process calls this when it or the test ends. */
+    /** Reports the failures whose details were never formatted. The process calls this when the process or the test ends. */
     void reportRemaining() {
         unreported.forEach(failure -> checks.violated(failure.name, failure.description, failure.stack));
         unreported.clear();

@@ -6,9 +6,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Loads programs from their own jars and directories only, so that they can use other library versions than the simulator or the test.
- */
+/** Loads programs only from their own jars and directories, so that they can use different library versions from the simulator or the test. */
 public final class ProgramFiles extends URLClassLoader {
     static {
         registerAsParallelCapable();
@@ -28,7 +26,7 @@ public final class ProgramFiles extends URLClassLoader {
         }
     }
 
-    /** Finds only the outside classes that machines share with the simulator. */
+    /** A parent loader that finds only the classes that machines share with the simulator. */
     private static final class Shared extends ClassLoader {
         static {
             registerAsParallelCapable();

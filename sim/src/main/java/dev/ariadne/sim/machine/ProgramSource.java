@@ -38,7 +38,7 @@ final class ProgramSource {
     private final ProgramSource forTests;
 
     /**
-     * Returns the program that a loader finds. All runs share it, and it is collected together with the loader.
+     * Returns the program whose classes come from the given loader. All runs share the result, which is garbage-collected together with the loader.
      *
      * @param parent finds the class files and resources
      * @param interleavesFields whether every field access is a scheduling point
@@ -95,7 +95,7 @@ final class ProgramSource {
         return classes;
     }
 
-    /** Returns classes for one process, which must give them back when it ends. */
+    /** Returns a set of classes for one process. The process must return them when it ends. */
     ProgramSpace take() {
         ProgramSpace space;
         synchronized (idle) {

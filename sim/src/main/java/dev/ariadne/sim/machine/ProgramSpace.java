@@ -28,15 +28,18 @@ import java.util.jar.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system class loader of a process. It outlives the process unless the program could notice: a later process initializes the same classes
- * again and finds them compiled.
+ * The system class loader of a process. The loader is reused after the process has ended, unless the program could detect the reuse. A later process
+ * then initializes the same classes again, and benefits from the code that the JVM has already compiled.
  */
 final class ProgramSpace extends ClassLoader implements ProgramLoader {
     static {
         registerAsParallelCapable();
     }
 
-    /** Makes the JVM reject a class. If a transformer throws instead, the JVM defines the class unchanged and it runs unsimulated. */
+    /**
+     * An invalid class file, which makes the JVM reject a class. If a transformer threw an exception instead, the JVM would define the class
+     * unchanged, and it would run unsimulated.
+     */
     private static final byte[] INVALID_CLASS = {0};
 
     private final ProgramSource program;
@@ -69,7 +72,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         initializers.separateProcesses();
     }
 
-    /** Returns a warning that says why no later process can use these classes, if that is so. */
+    /** If later processes cannot reuse these classes, returns a warning that explains why. */
     Optional<String> reuseObstacle() {
         return Optional.ofNullable(reuseObstacle);
     }

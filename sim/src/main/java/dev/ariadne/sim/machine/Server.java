@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Does for one machine what a service manager does: it runs the setup steps, tracks readiness, and restarts a program that exits. */
+/** Acts as the service manager of one machine. It runs the setup steps, tracks readiness, and restarts the program when it exits. */
 final class Server {
     private static final long RESTART_NANOS = 1_000_000_000;
 
-    /** A server that exits this often while the test waits for it fails the run. */
+    /** The run fails if a server exits this many times while the test is waiting for it. */
     private static final int STARTS_MAX = 3;
 
     private final Machine machine;
@@ -59,7 +59,7 @@ final class Server {
     /**
      * Handles the exit of the machine's process.
      *
-     * @param isAwaited whether the test is waiting for servers to become ready, so that no fault is in force
+     * @param isAwaited whether the test is waiting for servers to become ready, in which case no fault is active
      * @return the reason to fail the run, or null
      */
     @Nullable

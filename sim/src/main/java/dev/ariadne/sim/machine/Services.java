@@ -23,7 +23,7 @@ public final class Services {
         machine.asServer();
     }
 
-    /** Makes a machine a client that runs a task around the given test code, without starting it. */
+    /** Makes a machine a client, without starting it. The client runs a task that wraps the given test code. */
     public static void installClient(Machine machine, Task task, Object testCode) {
         machine.install(Body.Code.of(task, testCode));
         machine.machines().supervisor().spare(machine.id());
@@ -69,7 +69,7 @@ public final class Services {
         }
     }
 
-    /** Rejects a call from a thread that is not on a machine, where it would use the real network and clock. */
+    /** Rejects a call from a thread that is not on a machine, because such a call would use the real network and clock. */
     public static void checkOnMachine(String calls) {
         checkState(Guest.current() != null, "%s must be called from the client's own code.", calls);
     }

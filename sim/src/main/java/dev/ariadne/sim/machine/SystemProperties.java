@@ -19,7 +19,7 @@ final class SystemProperties {
     private static final String SPECIFICATION_VENDOR = "Oracle Corporation";
     private static final int FEATURE = Runtime.version().feature();
 
-    /** Later than every real update, so that libraries do not enable workarounds for bugs of early updates. */
+    /** The update number is higher than that of any real release, so that libraries do not enable workarounds for bugs in early updates. */
     private static final String VERSION = FEATURE + ".0.99";
 
     /** The order is fixed because the iteration order of colliding keys depends on their insertion order. */

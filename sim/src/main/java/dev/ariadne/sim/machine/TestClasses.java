@@ -70,7 +70,7 @@ public final class TestClasses implements AutoCloseable {
         return ClassLoader.class.cast(space);
     }
 
-    /** Returns the loader from which the given loader of a run's classes reads them, or else the given loader itself. */
+    /** If the given loader holds the classes of a run, returns the loader from which it reads them. Otherwise returns the given loader. */
     public static ClassLoader origin(ClassLoader loader) {
         Agent.install(); // before ProgramSpace is loaded
         return loader instanceof ProgramSpace space ? space.program().parent() : loader;
@@ -98,7 +98,7 @@ public final class TestClasses implements AutoCloseable {
         return space.loadClass(type.getName());
     }
 
-    /** Runs a task that calls these classes, but is not one of them, on a machine. */
+    /** Runs a task on a machine. The task calls these classes, but its own class is not one of them. */
     public void run(Machine machine, Task task) {
         machine.run(new Body.Code(task, space));
     }

@@ -27,7 +27,7 @@ final class UnflushedBuffers {
     private final ThreadedHost host;
     private final MachineFiles files;
 
-    /** In the order of creation, so that the buffers of one chain are ordered from the oldest data to the newest. */
+    /** The buffers in the order of their creation. Within one chain of streams, this orders them from the oldest data to the newest. */
     private final List<Buffer> buffers = new ArrayList<>();
 
     UnflushedBuffers(ThreadedHost host, MachineFiles files) {

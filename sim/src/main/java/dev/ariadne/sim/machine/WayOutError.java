@@ -29,7 +29,9 @@ public final class WayOutError extends Error {
         return call;
     }
 
-    /** Returns " in " and the name of the JAR file that contains the frame's class, or nothing if the class is not from a JAR file. */
+    /**
+     * Returns " in " followed by the name of the JAR file that contains the frame's class, or an empty string if the class is not from a JAR file.
+     */
     private static String library(StackTraceElement frame, ClassLoader classes) {
         URL url = classes.getResource(frame.getClassName().replace('.', '/') + ".class");
         String location = url == null ? "" : url.toString();

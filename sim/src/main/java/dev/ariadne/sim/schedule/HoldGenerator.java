@@ -6,26 +6,29 @@ import dev.ariadne.sim.world.World;
 import java.util.List;
 
 /**
- * Chooses holds and spurious wake-ups from the seed.
+ * Generates holds and spurious wake-ups from the seed. A hold delays a thread at a code site.
  *
- * <p>It makes a choice when a site is first passed in a new context, and then at exponentially growing intervals, so a rare site gets about as
- * many holds as a hot one. A context is the thread's previous site and the site that started the thread. A hold can also apply to all later
- * threads in the same context, so the chance of a bug does not fall with the number of threads that run the same code.
+ * <p>It makes a choice when a site is first passed in a new context, and then at exponentially growing intervals, so a rare site gets about as many
+ * holds as a hot one. A context is the thread's previous site and the site that started the thread. A hold can also apply to all later threads in the
+ * same context, so the chance of exposing a bug does not fall with the number of threads that run the same code.
  *
  * <p>The chance of a hold falls with the number of choices so far. A small program therefore gets a hold at every few sites, and a large one
  * gets a few dozen holds.
  */
 final class HoldGenerator {
-    /** A hold lasts from 1/256 of the longest hold up to the longest, and each doubling is equally likely. */
+    /** The duration of a hold is distributed log-uniformly between 1/256 of the longest hold and the longest hold. */
     private static final int OCTAVES = 8;
 
-    /** A hold is this many times less likely at later passes, which are many, and before an unlock, where it only delays the other threads. */
+    /**
+     * A hold is less likely by this factor at later passes of a site, because there are many of them. The same factor applies before an unlock, where
+     * a hold only delays the other threads.
+     */
     private static final int PENALTY = 6;
 
     private static final double REPEAT_CHANCE = 0.75;
     private static final double WAKE_UP_CHANCE = 0.5;
 
-    /** In the long run, threads are held for at most one part in this many of simulated time. */
+    /** In the long run, threads are held for at most 1/n of simulated time, where n is this number. */
     private static final int TIME_SHARE = 20;
 
     private static final int REPEATS_MAX = 500;
@@ -49,7 +52,7 @@ final class HoldGenerator {
     /** The end of the latest hold. Holds that overlap are charged only once. */
     private long heldUntil;
 
-    /** Holds other threads that pass the site in the same context. */
+    /** A generated hold that also applies to other threads that pass the site in the same context. */
     static final class Rule {
         final long context;
         final long nanos;
@@ -63,7 +66,7 @@ final class HoldGenerator {
         }
     }
 
-    /** The falling chance of a hold in one group of sites. */
+    /** The probability of a hold in one group of sites, which decreases as the run makes more choices. */
     private final class Odds {
         private final double weight;
         private final double floor;
@@ -105,7 +108,8 @@ final class HoldGenerator {
         boolean isNew = (site.contexts & bit) == 0;
         if (isNew || --site.passesUntilChoice <= 0) {
             site.contexts |= bit;
-            // Each choice has its own stream, so that a change at one site does not move the holds at all others.
+            // Each choice has its own random stream, so that a change at one site does not move the holds at all other
+            // sites.
             Draws draws = world.draws("schedule.hold", site.machine, site.key, site.passes);
             site.passesUntilChoice = 1 + draws.nextLong(site.passes);
             boolean isPromising = isNew && !site.code.releasesLock();
@@ -144,7 +148,7 @@ final class HoldGenerator {
         return Schedule.NO_HOLD;
     }
 
-    /** Returns whether a hold fits into the time limit, which keeps holds from causing timeouts in correct programs. */
+    /** Returns whether a hold fits into the budget of hold time. The budget prevents holds from causing timeouts in correct programs. */
     private boolean charge(long nanos) {
         long now = world.now();
         creditNanos = Math.min(2 * longestNanos, creditNanos + (now - refilledAt) / TIME_SHARE);
@@ -158,7 +162,7 @@ final class HoldGenerator {
         return true;
     }
 
-    /** Returns whether a wait ends spuriously. Waits in libraries never do, because their users cannot fix them. */
+    /** Returns whether a wait ends spuriously. Waits in libraries never end spuriously, because the user could not fix the resulting bugs. */
     boolean wakesUpAt(Site site) {
         return site.isOwn && world.draws("schedule.wake-up", site.machine, site.key, site.waits).chance(WAKE_UP_CHANCE / site.waits);
     }

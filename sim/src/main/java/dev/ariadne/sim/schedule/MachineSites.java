@@ -55,7 +55,7 @@ public final class MachineSites {
         return site;
     }
 
-    /** Returns the variant of a site for one chain of callers, given as a hash. Its name ends with a tilde and that hash. */
+    /** Returns the variant of a site for one chain of callers, given as a hash. The variant's name ends with a tilde and that hash. */
     public Site withCallers(Site site, int callers) {
         return variants.computeIfAbsent(
                 site.name + "~" + HexFormat.of().toHexDigits(callers), name -> create(site.code, name));

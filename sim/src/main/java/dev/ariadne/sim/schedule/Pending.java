@@ -31,7 +31,7 @@ final class Pending {
         triggers.add(new Trigger(passes, action));
     }
 
-    /** Counts a pass and runs the actions that are due. Returns whether there was one. */
+    /** Counts a pass and runs the actions that are due. Returns whether any action ran. */
     boolean fire() {
         List<Trigger> due = new ArrayList<>(0);
         for (Trigger trigger : triggers) {

@@ -39,7 +39,10 @@ public final class Schedule {
         return isPlanOver() ? Scheduling.RANDOM : scheduling;
     }
 
-    /** Makes a planned schedule random from the given time on, for a run that continues its plan with other choices. */
+    /**
+     * Switches from the planned schedule to random scheduling at the given time. This is for a run that follows its plan up to that time and then
+     * makes different choices.
+     */
     public void endPlanAt(long time) {
         planEnd = scheduling == Scheduling.PLANNED ? time : Long.MAX_VALUE;
     }
@@ -74,7 +77,10 @@ public final class Schedule {
         }
     }
 
-    /** Returns null if nothing is generated now. Every third seed, starting with 1, is a baseline with preemptions only. */
+    /**
+     * Returns the generator, or null if no holds are currently being generated. Every third seed, starting with seed 1, is a baseline that uses only
+     * preemptions.
+     */
     private @Nullable HoldGenerator generator() {
         if (scheduling() != Scheduling.RANDOM || isCalm || longestHoldNanos == 0 || isBaseline()) {
             return null;
@@ -127,8 +133,8 @@ public final class Schedule {
     }
 
     /**
-     * Declares a main class or test class. Classes whose names have the same first two parts get more holds than libraries. Unlike the location
-     * of a class file, its name is the same for every build tool, so a seed replays everywhere.
+     * Declares a main class or test class. Classes whose names share their first two segments with it get more holds than library classes. The name
+     * is used because, unlike the location of a class file, it is the same for every build tool, so a seed replays everywhere.
      */
     public void declareOwn(String className) {
         int first = className.indexOf('.');
@@ -158,7 +164,7 @@ public final class Schedule {
         return site.pending != null;
     }
 
-    /** Starts the faults that were waiting for the pass that has just been counted. Returns whether there was one. */
+    /** Starts the faults that were waiting for the pass that has just been counted. Returns whether any fault started. */
     public boolean fireTriggers(Site site) {
         return site.pending != null && site.pending.fire();
     }

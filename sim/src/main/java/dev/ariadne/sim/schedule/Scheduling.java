@@ -5,7 +5,10 @@ import java.util.Map;
 
 /** The source of a run's thread switches. A plan stores it in a knob. */
 public enum Scheduling {
-    /** Random preemptions at the original, smaller set of switch points. Plans without the knob use it, so its behaviour must never change. */
+    /**
+     * Random preemptions at the original, smaller set of switch points. Plans without the scheduling knob use this mode, so its behaviour must never
+     * change.
+     */
     LEGACY,
     /** Random preemptions, holds and spurious wake-ups from the seed. */
     RANDOM,

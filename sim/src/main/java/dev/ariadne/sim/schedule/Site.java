@@ -14,7 +14,7 @@ public final class Site {
     final boolean isOwn;
     final long firstNanos;
 
-    /** Copied from {@link #code}, which would cost a cache miss at every pass. */
+    /** A copy of a value from {@link #code}, because reading it there would cost a cache miss at every pass. */
     private final boolean isVolatileRead;
 
     /** A hash of the name, which is the same in every JVM. */

@@ -22,7 +22,10 @@ public final class Abbreviation {
 
     private Abbreviation() {}
 
-    /** Returns the text without blank lines, and with the middle of long collections, words, lines and texts replaced by dots. */
+    /**
+     * Returns the lines of the text, without blank lines. The middle of each long collection, word or line is replaced by dots, as is the middle of a
+     * long text.
+     */
     public static List<String> of(String text) {
         List<String> lines = new ArrayList<>();
         for (String line : collections(text).lines().toList()) {

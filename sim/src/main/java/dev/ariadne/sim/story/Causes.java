@@ -10,9 +10,10 @@ import java.util.Set;
 /**
  * Finds the likely causes of a failure in the activities of a traced run.
  *
- * <p>Most faults do harmless damage, so each analysis scores its findings by the evidence that connects them with the failure. A finding
- * needs 40 points. The weights are chosen so that a mere consequence of a fault stays below that, and one independent piece of evidence
- * lifts it above: for example, the failure's message quotes the affected data, or shrinking has kept the fault.
+ * <p>Most effects of faults are harmless, so each analysis scores its findings by the evidence that connects them with the failure. A finding needs
+ * 40 points to be reported. The weights are chosen so that a mere consequence of a fault stays below that threshold, and one independent piece of
+ * evidence lifts it above the threshold. Examples of such evidence are that the failure's message quotes the affected data, or that shrinking has
+ * kept the fault.
  */
 public final class Causes {
     private static final int CAUSES_MAX = 3;
@@ -31,7 +32,7 @@ public final class Causes {
     /**
      * Like {@link #of(Chronicle)}.
      *
-     * @param isShrunk whether the run has only faults without which it would pass, which is evidence against each of them
+     * @param isShrunk whether removing any one fault would make the run pass, which makes every fault a suspect
      */
     public static List<Cause> of(Chronicle chronicle, boolean isShrunk) {
         if (chronicle.violation().isEmpty() || chronicle.activities().isEmpty()) {

@@ -88,7 +88,7 @@ final class Disruptions {
         return pauses;
     }
 
-    /** Returns the events of the given kinds on a machine from a time on, in order. */
+    /** Returns the events of the given kinds that happened on a machine since the given time, in order. */
     List<Event> since(long time, int machine, String... kinds) {
         List<String> wanted = List.of(kinds);
         return ofMachines.stream()
@@ -96,7 +96,7 @@ final class Disruptions {
                 .toList();
     }
 
-    /** Returns the time at which the process that performed an activity had started. */
+    /** Returns the start time of the process that performed an activity. */
     long startBefore(Activity activity) {
         return since(0, activity.machine(), "start").stream()
                 .mapToLong(Event::time)

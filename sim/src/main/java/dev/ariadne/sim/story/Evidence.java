@@ -78,7 +78,7 @@ final class Evidence {
         return pattern.matcher(failure).find();
     }
 
-    /** Returns whether the failure's message contains a text that is not merely a part of a longer word or number. */
+    /** Returns whether the failure's message contains the given text, other than as part of a longer word or number. */
     boolean failureContains(String text) {
         for (int at = failure.indexOf(text); at >= 0 && !text.isEmpty(); at = failure.indexOf(text, at + 1)) {
             if (!isWordCharacter(at - 1) && !isWordCharacter(at + text.length())) {

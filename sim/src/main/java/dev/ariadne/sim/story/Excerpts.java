@@ -14,7 +14,9 @@ final class Excerpts {
 
     private Excerpts() {}
 
-    /** Removes the headers of an HTTP message, which differ between otherwise equal messages, and line breaks at both ends. */
+    /**
+     * Removes the headers of an HTTP message, because they differ between otherwise equal messages. Also removes leading and trailing line breaks.
+     */
     static String payload(String excerpt) {
         String text = excerpt;
         Matcher http = HTTP_START.matcher(excerpt);

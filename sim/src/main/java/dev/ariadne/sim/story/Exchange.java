@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, together with its delivery and its response if those happened. On a TCP connection, a request is the data
- * that the client sends before it next receives data. A datagram is a request unless it responds to one. A connection
- * attempt counts as a request until the client sends data.
+ * A request, together with its delivery and its response if those happened. On a TCP connection, a request is the data that the client sends before
+ * it next receives data. A datagram is a request unless it is the response to an earlier datagram. A connection attempt counts as a request until the
+ * client sends data.
  */
 final class Exchange {
     private static final int TEXT_MAX = 1_000;
@@ -82,7 +82,7 @@ final class Exchange {
 
     /** Matches the activities of clients with those of servers. */
     private static final class Matcher {
-        /** How many of the latest exchanges are searched for one that a datagram or a future belongs to. */
+        /** The number of recent exchanges that are searched when a datagram or a future is matched to its exchange. */
         private static final int RECENT = 200;
 
         final List<Exchange> all = new ArrayList<>();

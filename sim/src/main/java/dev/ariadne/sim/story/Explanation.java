@@ -32,7 +32,7 @@ public final class Explanation {
     }
 
     /**
-     * Notes that the run fails in another way without the given fault.
+     * Records that the run fails in a different way if the given fault is removed.
      *
      * @param broken describes that other failure
      */

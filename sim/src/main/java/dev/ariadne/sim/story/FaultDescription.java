@@ -41,7 +41,10 @@ public final class FaultDescription {
         return text == null ? Sentences.fault(PlanText.write(fault)) : text;
     }
 
-    /** Describes a fault of a traced run. A power loss on all nodes names the machines that it hit, since it spares the clients. */
+    /**
+     * Describes a fault of a traced run. For a power loss on all nodes, the description lists the affected machines, because clients are not
+     * affected.
+     */
     public static String of(TimedFault timed, Chronicle chronicle) {
         if (timed.fault() instanceof Fault.PowerLoss loss) {
             List<String> hit = chronicle.events().stream()
@@ -80,7 +83,7 @@ public final class FaultDescription {
         return null;
     }
 
-    /** Omits the package of a site, its number within the line, and the hash of its callers. */
+    /** Shortens the name of a site by omitting its package, its number within the line, and the hash of its callers. */
     private static String site(String name, long nth) {
         return name.replaceFirst("^.*\\.([^.]+\\.[^.]+:)", "$1").replaceFirst("(\\.\\d+)?(~\\w+)?$", "")
                 + (nth == 1 ? "" : " (pass " + nth + ")");

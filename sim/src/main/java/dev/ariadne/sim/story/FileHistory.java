@@ -37,7 +37,7 @@ final class FileHistory {
     /** Whether the program has ever synced the file's directory. */
     boolean syncsDirectory;
 
-    /** The longest time that a write has had to wait for its sync; negative if no write was ever synced. */
+    /** The longest delay between a write and its sync, or a negative number if no write was ever synced. */
     long longestSyncDelay = -1;
 
     private final Activity loss;
@@ -54,7 +54,7 @@ final class FileHistory {
         }
     }
 
-    /** Returns the name that activities use for a path that a test gives. */
+    /** Converts a path from the test to the name that activities use for it. */
     static String nameOf(String path) {
         return FileActivities.nameOf(Files.simplifyPath("/" + path));
     }

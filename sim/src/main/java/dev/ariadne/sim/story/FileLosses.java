@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains data and directory entries that a power loss discarded, and buffered data that ended with its process. A loss can only matter if
- * the program or the test later looks at the file, which rules out most log files and temporary files.
+ * Explains data and directory entries that a power loss discarded, and buffered data that was lost when its process ended. A loss can matter only if
+ * the program or the test later accesses the file. This rules out most log files and temporary files.
  */
 final class FileLosses {
-    /** Bounds the work for a long run. The latest losses that were noticed are examined. */
+    /** Bounds the work for a long run. Of the losses that the program or the test noticed, only this many of the latest are examined. */
     private static final int EXAMINED_MAX = 200;
 
     /** Bounds the number of lost writes that are compared with the failure's message. */
     private static final int QUOTED_WRITES_MAX = 200;
 
-    /** Data that has stayed unsynced this long was not about to be synced. */
+    /** If data has stayed unsynced for this long, the program is assumed not to have been about to sync it. */
     private static final long OVERDUE_NANOS = 50_000_000;
 
     /** Matches a file name that a message could also contain as an ordinary word. */
@@ -82,7 +82,9 @@ final class FileLosses {
 
     // The following methods find out whether the program or the test noticed the loss.
 
-    /** Returns the program's first read of the file after the loss, or else its first look at the file's attributes or directory. */
+    /**
+     * Returns the program's first read of the file after the loss. If there is none, returns its first access to the file's attributes or directory.
+     */
     private static @Nullable Activity firstLook(Activity loss, List<Activity> looks) {
         Activity glance = null;
         for (Activity look : looks) {
@@ -101,7 +103,7 @@ final class FileLosses {
                 || (loss.kind() == Kind.LOST_NAME && examined.equals(FileHistory.directoryOf(loss.target())));
     }
 
-    /** Returns the paths that the test looked at after the loss and that reveal it. */
+    /** Returns the paths that the test accessed after the loss and through which it could observe the loss. */
     private static List<String> inspections(Evidence run, Activity loss) {
         return run.disruptions.since(loss.time(), loss.machine(), "inspect").stream()
                 .map(inspection -> FileHistory.nameOf(inspection.text()))

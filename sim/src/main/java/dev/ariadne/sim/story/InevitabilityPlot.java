@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Shows an {@link Inevitability} as a bar for each moment, in the terminal and on the page.
+ * Plots an {@link Inevitability} with one bar for each sampled time, in the terminal and on the HTML page.
  *
  * @param faults the faults of the failing run
  * @param describe describes a fault
@@ -64,7 +64,7 @@ public record InevitabilityPlot(Inevitability result, List<TimedFault> faults, F
         return "Share of " + result.runs() + " continuations from each moment that fail in the same way:";
     }
 
-    /** Names the last fault that began between the previous moment and this one. */
+    /** Names the last fault that began between the previous sampled time and this one. */
     private String note(int index) {
         long from = index == 0 ? 0 : result.moments().get(index - 1).at();
         long until = result.moments().get(index).at();

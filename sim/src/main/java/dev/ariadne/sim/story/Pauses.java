@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Explains what a paused process did on resuming, when it may have acted on an expired lease or other outdated knowledge. */
+/** Explains what a paused process did after it resumed, because it may have acted on an expired lease or other outdated state. */
 final class Pauses {
-    /** A process that has run this long after a pause has had time to notice it. */
+    /** A process that has run for this long after a pause has had time to detect the pause. */
     private static final long WINDOW_NANOS = 1_000_000_000;
 
     /** Bounds the work for a long run. The latest pauses are examined. */
@@ -63,7 +63,10 @@ final class Pauses {
         return candidates.stream().max(Comparator.comparingInt(Cause::score));
     }
 
-    /** Returns the effect by which another machine took over the role of the given effect during the pause, or null. */
+    /**
+     * Returns an effect with which another machine took over during the pause, or null if there is none. That effect has the same role as the given
+     * one.
+     */
     private static @Nullable Activity takeover(Pause pause, Activity effect, List<Activity> effects) {
         Map<Integer, List<Activity>> byMachine = new TreeMap<>();
         for (Activity other : effects) {
@@ -95,8 +98,8 @@ final class Pauses {
     }
 
     /**
-     * Returns whether two effects have the same role, which means that the same code performs them on the same target.
-     * Ports are ignored for responses, because they vary.
+     * Returns whether two effects have the same role, which means that the same code performs them on the same target. The ports of responses are
+     * ignored, because they vary.
      */
     private static boolean haveSameRole(Activity one, Activity other) {
         return one.kind() == other.kind()
@@ -105,7 +108,7 @@ final class Pauses {
                 && one.origin().frames().equals(other.origin().frames());
     }
 
-    /** Returns the activity which records that the effect's thread last read the clock before this pause, or null. */
+    /** If the effect's thread has not read the clock since before this pause, returns the activity that records this. Otherwise returns null. */
     private static @Nullable Activity staleClock(Evidence run, Pause pause, Activity effect) {
         Activity previous = effect.number() > 1 ? run.activities().get(effect.number() - 2) : effect;
         boolean isOfThisPause = previous.kind() == Kind.STALE_CLOCK

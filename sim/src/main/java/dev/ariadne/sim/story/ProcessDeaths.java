@@ -19,7 +19,7 @@ final class ProcessDeaths {
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. \\d+ )");
     private static final Pattern ABOUT_EXIT = Pattern.compile("(?i)\\bexit");
 
-    /** Under network faults, threads that serve one connection die of these exceptions all the time. */
+    /** Matches exceptions that routinely end the handler thread of a connection under network faults. */
     private static final Pattern ROUTINE = Pattern.compile(
             "java\\.net\\.|java\\.nio\\.channels\\.|EOFException|Broken pipe|Connection reset|Interrupted");
 

@@ -139,7 +139,7 @@ final class ProgramTimeline {
         return new Entry(key, 0, activity.time(), kind, machine, 0, text, source);
     }
 
-    /** A lane has room for only the start of a text, so a statement or its result comes before the address. */
+    /** A lane displays only the start of a text, so a statement or its result is placed before the address. */
     private String describe(Activity activity) {
         String full = activity.description();
         return chronicle.isDecoded(activity)

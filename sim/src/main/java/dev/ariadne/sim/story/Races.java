@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a race with the thread switches of a planned schedule, which shrinking has reduced to those that the failure needs. */
+/**
+ * Explains a race in terms of the thread switches of a planned schedule. Shrinking has already reduced the switches to those that the failure needs.
+ */
 final class Races {
     /** Shrinking has shown that the switches matter, so only a deadlock ranks higher. */
     private static final int SCORE = 280;
@@ -21,7 +23,7 @@ final class Races {
 
     private final Evidence run;
 
-    /** The holds, wake-ups and steps, without those of threads that only repeat another thread's hold. */
+    /** The holds, wake-ups and steps. Threads that only repeat another thread's hold are left out. */
     private final List<Activity> steps = new ArrayList<>();
 
     private int similarThreads;
@@ -112,7 +114,7 @@ final class Races {
         return new Cause(Cause.Kind.RACE, main.machine(), main.time(), summary, details, rows, SCORE, rows.size() > 1 ? table(main, rows) : null);
     }
 
-    /** Returns the conflicts during a hold: first those with the step that is delayed, and then those with the step before it. */
+    /** Returns the conflicts that occur during a hold. Conflicts with the delayed step come first, followed by conflicts with the step before it. */
     private Stream<Conflict> conflicts(Activity hold) {
         int at = steps.indexOf(hold);
         List<Activity> others = steps.subList(at + 1, steps.size()).stream()
@@ -142,7 +144,7 @@ final class Races {
         return ThreadId.of(one).equals(ThreadId.of(other));
     }
 
-    /** Selects the steps for the table: those around the main switch, and only those on the same field or lock if there is a conflict. */
+    /** Selects the steps around the main switch for the table. If there is a conflict, only steps on the same field or lock are selected. */
     private List<Activity> rows(Activity main, Optional<Conflict> conflict) {
         Set<String> targets = new LinkedHashSet<>(Set.of(main.target()));
         conflict.ifPresent(found -> targets.add(found.other().target()));

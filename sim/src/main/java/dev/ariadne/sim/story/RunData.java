@@ -105,7 +105,7 @@ final class RunData {
         return all.computeIfAbsent(text, any -> all.size());
     }
 
-    /** Returns the beginning, the end, the lanes and the entry of each fault. A fault without lanes affects all of them. */
+    /** Returns the beginning, the end, the lanes and the entry of each fault. A fault that lists no lanes affects all lanes. */
     private List<Object> faults() {
         long healed = chronicle.events().stream()
                 .filter(event -> event.kind().equals("heal"))

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * a state change, and of the final event, include the previous state change of the same process. The final event also
  * depends on that process's last sync and on the last state change of any other process.
  *
- * <p>A message counts as one event, its arrival, and timers are skipped. If there are too many causes, the nearest are
- * kept. All faults are kept if there are few of them, because then the plan has been shrunk.
+ * <p>A message is represented only by its arrival, and timers are skipped. If there are too many causes, the nearest are kept. All faults are kept if
+ * there are few of them, because then the plan has been shrunk.
  */
 public final class Slice {
     /** A run with more faults has not been shrunk, so most of its faults are irrelevant. */
@@ -44,7 +44,7 @@ public final class Slice {
     /** The last sync of the process on which the slice ends, or zero. */
     private int syncBefore;
 
-    /** The last state change of any other process, or zero. It may have broken a global invariant. */
+    /** The last state change of any other process, or zero. That change may have violated a global invariant. */
     private int changeElsewhere;
 
     private final TreeMap<Integer, List<Integer>> causes = new TreeMap<>();
@@ -125,7 +125,7 @@ public final class Slice {
                 || before.text().equals(event.text());
     }
 
-    /** Returns the process of the slice's end, or that of its cause if the end is a global event. */
+    /** Returns the process of the slice's final event. If that is a global event, returns the process of its cause. */
     private long subjectOfEnd() {
         if (end.subject() != 0 || end.cause() == 0) {
             return end.subject();
@@ -227,7 +227,7 @@ public final class Slice {
         }
     }
 
-    /** Adds the data that the listed crashes discarded on the process of the final event. */
+    /** Adds the events in which the listed crashes discarded data of the final event's process. */
     private void addLosses() {
         long where = subjectOfEnd();
         for (Event event : events) {

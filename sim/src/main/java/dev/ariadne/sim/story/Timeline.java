@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
  * The entries that a page shows for one run.
  *
  * @param entries in the order in which they were recorded
- * @param steps the keys of the entries that explain the failure, in order of time, each with the keys of its causes among them
+ * @param steps the keys of the entries that explain the failure, in order of time; each key maps to the keys of the steps that caused it
  */
 record Timeline(List<Entry> entries, Map<Integer, List<Integer>> steps) {
     static final int STEPS_MAX = 30;
 
-    /** A browser draws this many entries without delay. */
+    /** The number of entries that a browser can render without noticeable delay. */
     private static final int ENTRIES_MAX = 120_000;
 
     /** The kinds that are omitted first if there are too many entries. */
@@ -47,7 +47,7 @@ record Timeline(List<Entry> entries, Map<Integer, List<Integer>> steps) {
         }
     }
 
-    /** Returns the simulator's own events, which are all that a run without machines has. */
+    /** Returns a timeline of the simulator's own events. A run without machines has no other entries. */
     static Timeline ofEvents(Chronicle chronicle) {
         Map<Integer, List<Integer>> steps = new LinkedHashMap<>();
         chronicle.violation().ifPresent(end -> {

@@ -31,7 +31,7 @@ final class UnansweredRequests {
     private final Evidence run;
     private final List<Exchange> exchanges;
 
-    /** The machines that accept connections. Their own requests are usually part of a protocol that expects losses. */
+    /** The machines that accept connections. Requests that these machines send are usually part of a protocol that tolerates message loss. */
     private final Set<Integer> servers = new TreeSet<>();
 
     private UnansweredRequests(Evidence run) {
@@ -65,7 +65,9 @@ final class UnansweredRequests {
 
     // A lost response.
 
-    /** Returns the first later request of the client with the same content that a server read, or else a similar one. */
+    /**
+     * Returns the client's first later request that has the same content and that a server read. If there is none, returns a similar request or null.
+     */
     private @Nullable Exchange retryOf(int index) {
         Exchange first = exchanges.get(index);
         if (first.delivery == null) {
@@ -197,7 +199,7 @@ final class UnansweredRequests {
                 + (end.origin().frames().isEmpty() ? "" : " at " + end.origin().line());
     }
 
-    // Waiting in vain.
+    // Requests for which the client waited without getting a response.
 
     private Optional<Cause> timeout(Exchange exchange, Activity end) {
         // A client with an event loop shows its timeout only by closing the connection.

@@ -87,8 +87,8 @@ public final class ActivityRecorder implements ActivityLog {
             observer.expectHandler();
             return own;
         }
-        // An event loop sends what other code has queued, whereas a library usually decides by itself what to do with
-        // its files.
+        // An event loop sends data that other code has queued, whereas a library usually initiates its file operations
+        // itself.
         boolean isQueued = kind.category() == Category.FILE
                 ? own.frames().isEmpty()
                 : kind == Kind.CONNECT || kind == Kind.CLOSE || kind.isEffect();
@@ -137,7 +137,7 @@ public final class ActivityRecorder implements ActivityLog {
         add(Objects.requireNonNull(origin), Kind.UNCAUGHT, "", 0, description);
     }
 
-    /** Records where each thread of a deadlock waits, followed by where the lock that it waits for was taken, if there is one. */
+    /** Records where each deadlocked thread waits. If the thread waits for a lock, also records where that lock was acquired. */
     public void deadlock(List<SimThread> threads) {
         if (!isOn) {
             return;

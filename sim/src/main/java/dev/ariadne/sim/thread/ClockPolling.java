@@ -10,7 +10,7 @@ final class ClockPolling {
 
     private static final int READINGS_BETWEEN_PAUSES = 256;
 
-    /** A pause is this part of the time that the thread has polled, so a loop overshoots its deadline by less than 2 %. */
+    /** Each pause lasts the thread's polling time so far divided by this number, so a loop overshoots its deadline by less than 2 %. */
     private static final int GROWTH = 64;
 
     private static final long PAUSE_MAX_NANOS = 1_000_000;

@@ -3,8 +3,8 @@ package dev.ariadne.sim.thread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the user's source line from a thread that wakes an event loop to that loop, even if the loop was not asleep. It does nothing unless
- * the run is traced.
+ * Passes the user's source line from a thread that wakes an event loop to the loop's thread, even if the loop was not asleep. This class does nothing
+ * unless the run is traced.
  */
 public final class Handoff {
     private ThreadObserver.@Nullable Visit source;

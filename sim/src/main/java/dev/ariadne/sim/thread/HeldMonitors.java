@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors that a thread holds in JDK code, where they are also real JVM monitors. Other threads can contend for
- * them only after this thread yields, so they are published only then. Most are released earlier.
+ * The monitors that a thread holds in JDK code, where they are also real JVM monitors. Other threads can contend for them only after this thread
+ * yields, so this class publishes them to the scheduler only at that point. Most monitors are released before the thread yields.
  */
 final class HeldMonitors {
     private final SimThread thread;
@@ -15,7 +15,7 @@ final class HeldMonitors {
     /** Innermost last. */
     private @Nullable Object[] held = new @Nullable Object[8];
 
-    /** For each monitor, whether the JVM entered it directly, so that only the JVM excludes other threads. */
+    /** For each monitor, whether the JVM entered it directly. In that case, only the JVM keeps other threads out. */
     private boolean[] byJvm = new boolean[8];
 
     private int enteredByJvm;

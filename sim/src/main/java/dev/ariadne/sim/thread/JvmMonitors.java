@@ -7,16 +7,13 @@ import java.lang.management.ThreadInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles monitors that the JVM enters directly, before any code of a synchronized method runs. This happens in JDK
- * classes that were loaded before they could be rewritten, so a thread can block outside the simulation's control.
+ * Handles monitors that the JVM enters directly, before any code of a synchronized method runs. This happens in JDK classes that were loaded before
+ * they could be rewritten. A thread can block on such a monitor outside the simulation's control.
  */
 final class JvmMonitors {
     private JvmMonitors() {}
 
-    /**
-     * Returns the object on whose monitor a thread is blocked by another thread of its run, or null if there is no such
-     * object.
-     */
+    /** Returns the object whose monitor the thread is blocked on, if another thread of the same run holds that monitor. Otherwise returns null. */
     static @Nullable Object keepOut(SimThread thread) {
         Thread real = thread.place();
         if (thread.isCarried() ? real.getState() != Thread.State.BLOCKED : !ThreadHooks.mayBeBlockedInJvm(real)) {

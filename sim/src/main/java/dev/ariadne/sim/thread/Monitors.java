@@ -15,7 +15,7 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The held or awaited monitors of one process, or those of the JDK, which all processes share. */
+/** A table of the monitors that are currently held or awaited. Each process has one table, and all processes share another for the JDK's monitors. */
 public final class Monitors {
     private static final Field LOCK_OWNER = lockOwnerField();
 
@@ -48,7 +48,7 @@ public final class Monitors {
         /** Orders the monitors of one owner by the time of their acquisition. */
         long acquisition;
 
-        /** Has the stack with which the owner entered; null unless the run is traced. */
+        /** Captures the owner's stack at the time it entered the monitor. It is null unless the run is traced. */
         @Nullable
         Throwable stack;
 
@@ -148,9 +148,7 @@ public final class Monitors {
         return monitor == null || monitor.owner == null || monitor.owner == thread;
     }
 
-    /**
-     * Returns whether a thread can take the object's monitor without publishing that, because no other thread wants it.
-     */
+    /** Returns whether no other thread wants the object's monitor, so that the given thread can acquire it without publishing the acquisition. */
     boolean isUnwanted(SimThread thread, Object object) {
         if (size == 0) {
             return true;
@@ -326,7 +324,7 @@ public final class Monitors {
      * A monitor or lock that a thread waits for, and its holder.
      *
      * @param name describes the monitor or lock, without packages
-     * @param acquisition has the stack with which the holder took it; null unless the run is traced
+     * @param acquisition captures the holder's stack at the time of the acquisition; null unless the run is traced
      */
     record Holding(String name, SimThread owner, @Nullable Throwable acquisition) {}
 

@@ -14,7 +14,7 @@ final class Origins {
     private final Predicate<String> isUserClass;
     private final Map<String, Boolean> userClasses = new HashMap<>();
 
-    /** Lets the many activities of one source line share their frames. */
+    /** Interns lists of frames, so that the many activities of one source line share one list. */
     private final Map<List<StackTraceElement>, List<StackTraceElement>> known = new HashMap<>();
 
     /** @param isUserClass whether a class, given by name, belongs to the user's code and not to a library */

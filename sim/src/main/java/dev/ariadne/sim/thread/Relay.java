@@ -22,7 +22,7 @@ public final class Relay {
     private final Schedule schedule;
     private final Carriers carriers = new Carriers();
 
-    /** The thread to which the driver handed the turn, and on which the driver waits. */
+    /** The thread to which the driver handed the turn. The driver waits for this thread to return control. */
     private @Nullable SimThread first;
 
     /** The thread that has the turn, or had it last. */
@@ -67,7 +67,7 @@ public final class Relay {
         running = null;
     }
 
-    /** Gives a thread the turn: immediately, or as soon as the yielding thread has completed this event. */
+    /** Gives a thread the turn. If a yielding thread is running the current event, the handover happens when that event is complete. */
     void turn(SimThread next) {
         running = next;
         isOpen = true;

@@ -35,7 +35,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** How often a killed thread may catch {@link Gone} before it is abandoned. */
     private static final int CAUGHT_MAX = 1_000;
 
-    /** The real time that a thread has to yield after the driver was interrupted. */
+    /** How long, in real time, a thread may take to yield after the driver has been interrupted. */
     private static final long GRACE_NANOS = 2_000_000_000;
 
     /** The real time after which the driver first checks whether a running thread is blocked on a JVM monitor. */
@@ -44,13 +44,13 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
     private static final long TURNS_NANOS = 1_000_000;
 
-    /** A thread that spends more slices reading the clock without blocking, about 10 ms, is waiting for time to pass. */
+    /** A thread that reads the clock for more than this many slices (about 10 ms) without blocking is assumed to be waiting for time to pass. */
     private static final int CLOCK_SPINS_MAX = 250;
 
-    /** The duration of each further slice of such a thread. It bounds the real time that a busy wait costs. */
+    /** The duration of each slice after a thread has exceeded {@link #CLOCK_SPINS_MAX}. It bounds the real time that a busy wait costs. */
     private static final long CLOCK_SPIN_NANOS = 1_000_000;
 
-    /** A thread that reads its interrupt status more often without yielding is spinning. */
+    /** A thread that reads its interrupt status more than this many times without yielding is considered to be spinning. */
     private static final int MAX_INTERRUPT_POLLS = 1 << 22;
 
     private final Thread thread;
@@ -90,7 +90,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** The state that the program sees while this thread waits. As on a JVM, waiting for I/O counts as running. */
     private Thread.State waitState = Thread.State.RUNNABLE;
 
-    /** The object on which this thread is in {@code Object.wait}. */
+    /** The object on which this thread has called {@code Object.wait}, while the wait lasts. */
     private @Nullable Object waitsOn;
 
     private final WaitStatistics blocked = new WaitStatistics();
@@ -113,7 +113,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     private final SitePasses passes = new SitePasses(this);
 
-    /** Whether this thread waits for the end of a hold. */
+    /** Whether the scheduler is delaying this thread at a code site. */
     private boolean isHeld;
 
     /** A JVM monitor that this thread holds and must release while it waits. */
@@ -239,7 +239,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         return isInLine;
     }
 
-    /** Returns whether the real thread can neither continue nor end until another live thread releases a monitor. */
+    /** Returns whether the real thread is unable to continue or to end until another live thread releases a monitor. */
     boolean isHeldUp() {
         Object needed = needs;
         return needed != null && !(threads.monitors.isFree(this, needed) && threads.shared.isFree(this, needed));
@@ -401,7 +401,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         waitState = isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
     }
 
-    /** Returns the time of the local clock after a delay, or {@link Long#MAX_VALUE} if the delay is practically infinite. */
+    /** Returns the time that the local clock will show after a delay, or {@link Long#MAX_VALUE} if the delay is practically infinite. */
     private long deadline(long nanos) {
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : threads.host.now() + nanos;
     }
@@ -447,7 +447,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         passes.point(use);
     }
 
-    /** Suspends this thread for a time that clock faults do not affect. The program sees it as runnable. */
+    /** Suspends this thread for a duration that is independent of clock faults. The program sees the thread as runnable. */
     void holdFor(long nanos) {
         isHeld = true;
         threads.host.laterAnywhere(nanos, "hold", () -> {
@@ -566,7 +566,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public boolean isInterrupted() {
-        // Loops in the JDK are not counted, and some of them spin on this method until another thread makes progress.
+        // Loop iterations in the JDK are not counted, and some JDK loops spin on this method until another thread makes
+        // progress.
         if (current() == this && ++interruptPolls > MAX_INTERRUPT_POLLS) {
             turns();
         }
@@ -638,7 +639,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         return continuation != null;
     }
 
-    /** Returns the real thread that carries this thread. That is the thread that blocks on a JVM monitor. */
+    /** Returns the real thread that carries this thread. When this thread blocks on a JVM monitor, it is that real thread which blocks. */
     Thread place() {
         Thread there = place.get();
         return there == null ? thread : there;

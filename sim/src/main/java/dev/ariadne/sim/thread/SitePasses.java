@@ -8,10 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the run's {@link Schedule} to one thread as it passes code sites. All methods run on that thread, except {@link #startedBy}. */
 final class SitePasses {
-    /** A thread that reads volatile fields this often and passes no other site is waiting for another thread. */
+    /** A thread that reads volatile fields this many times without passing any other site is assumed to be waiting for another thread. */
     private static final int VOLATILE_READS_MAX = 8_192;
 
-    /** One helper method often writes all kinds of files, so the first passes of a disk site are also counted by their callers. */
+    /**
+     * One helper method often writes many kinds of files, so this many initial passes of a disk site are also counted separately for each chain of
+     * callers.
+     */
     private static final int PASSES_WITH_CALLERS = 100;
 
     private static final int CALLERS = 6;
@@ -77,7 +80,7 @@ final class SitePasses {
             nanos = schedule.plannedHold(site);
             startsFault = SimThread.simulate(() -> schedule.fireTriggers(site));
         }
-        // A thread that is alone has nobody to race with.
+        // A process with a single thread cannot have a race.
         if (nanos == Schedule.NO_HOLD && threads.areSeveral()) {
             nanos = schedule.generatedHold(site, before, start == null ? site : start, thread.number());
         }
@@ -90,7 +93,7 @@ final class SitePasses {
             threads.switches.passed(thread, site);
         }
         if (startsFault) {
-            thread.holdFor(1); // the fault begins in an event of its own
+            thread.holdFor(1); // the fault begins in a separate event
         }
         letTimePassIfSpinning(site);
     }

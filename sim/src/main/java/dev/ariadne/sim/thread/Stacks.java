@@ -44,8 +44,8 @@ public final class Stacks {
 
     /** Returns the stack trace of an exception that the current thread may still print. */
     static StackTraceElement[] of(SimThread current, Throwable thrown) {
-        // An exception keeps its first stack trace, and the simulator's frames are removed only when the program
-        // requests it.
+        // An exception caches its stack trace at the first request, and the simulator's frames are removed only if that
+        // request comes from the program.
         boolean wasInside = current.inside;
         current.inside = false;
         StackTraceElement[] stack;

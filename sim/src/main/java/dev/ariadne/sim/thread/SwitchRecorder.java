@@ -7,7 +7,10 @@ import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records, in a traced run with a planned schedule, each switch of one process and what other threads do in the meantime. */
+/**
+ * Records each thread switch of one process, and what other threads do while a thread is held. It is used only in traced runs with a planned
+ * schedule.
+ */
 final class SwitchRecorder {
     /** The number of steps of each kind that are recorded during one hold. */
     private static final int STEPS_MAX = 6;

@@ -11,16 +11,16 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers, in a traced run, where one thread has recently been: the user's code that gave it its work, its last reading of the clock, and
- * the places at which it took its locks. All methods must run with the hooks off.
+ * Tracks where one thread has recently been in a traced run. It records the user code that gave the thread its work, the thread's last clock reading,
+ * and the places where the thread acquired its locks. All methods must run with the hooks disabled.
  */
 final class ThreadObserver {
-    /** After this many samples in a row without the user's code, the thread is sampled only occasionally. */
+    /** After this many consecutive stack samples that contain no user code, the thread is sampled only occasionally. */
     private static final int MISSES_MAX = 1_000;
 
     private static final int OCCASIONALLY = 64;
 
-    /** The number of scheduling points after a socket read at which an event loop is sampled to find the user's handler. */
+    /** After a socket read, an event loop's stack is sampled at this many scheduling points in order to find the user's handler. */
     private static final int POINTS_SAMPLED = 200;
 
     /** Bounds the list of a thread that never releases its locks. */
@@ -45,7 +45,7 @@ final class ThreadObserver {
     private int misses;
     private int pointsToSample;
 
-    /** The thread that last woke this thread, for as long as it may take new work from this thread without being woken itself. */
+    /** The thread that last woke this thread. It is kept while that thread may still pick up new work from this thread without a wake-up. */
     private @Nullable ThreadObserver busyWaker;
 
     private int pointsForWaker;
@@ -69,14 +69,14 @@ final class ThreadObserver {
         return origin;
     }
 
-    /** Returns the user's code on whose behalf the thread probably works, or the given origin if none is known. */
+    /** Returns the user code on whose behalf the thread is probably working, or the given origin if no such code is known. */
     Origin onBehalfOf(Origin own) {
         return lastUserCode == null
                 ? own
                 : new Origin(own.thread(), lastUserCode.origin().frames(), true);
     }
 
-    /** Returns the latest known place in the user's code, usually after a look at the stack. Must run on the thread. */
+    /** Returns the latest known place in the user's code, usually after sampling the stack. Must run on the thread. */
     @Nullable
     Visit sampleUserCode() {
         if (++misses <= MISSES_MAX || misses % OCCASIONALLY == 0) {
@@ -85,7 +85,7 @@ final class ThreadObserver {
         return lastUserCode;
     }
 
-    /** Notes that a thread that was at the given place has started or woken this thread, and may thereby have given it work. */
+    /** Records that another thread, running at the given place, has started or woken this thread and may have given it work. */
     void worksFor(@Nullable Visit source) {
         if (source != null && (lastUserCode == null || source.time() >= lastUserCode.time())) {
             lastUserCode = source;
@@ -124,7 +124,7 @@ final class ThreadObserver {
 
     // The clock.
 
-    /** Notes a reading of the clock, unless a library or a timeout in the JDK makes it. */
+    /** Records a clock reading, unless it comes from a library or from a timeout in the JDK. */
     void readsClock() {
         Optional<String> reader = WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
                 .filter(type -> !isClock(type))
@@ -143,7 +143,7 @@ final class ThreadObserver {
                 || type.equals("jdk.internal.misc.VM");
     }
 
-    /** Notes an effect. Returns the last reading of the clock if this is the first effect of its kind since then, or else null. */
+    /** Records an effect. If it is the first effect of its kind since the last clock reading, returns that reading. Otherwise returns null. */
     @Nullable
     Visit clockReadingFor(Kind effect) {
         return effectsSinceReading.add(effect) ? lastClockReading : null;
@@ -158,7 +158,7 @@ final class ThreadObserver {
         }
     }
 
-    /** Returns the stack with which the thread took a lock that it holds, or null if that is unknown. */
+    /** Returns the stack at which the thread acquired a lock that it still holds, or null if that stack is unknown. */
     @Nullable
     Throwable acquisitionOf(AbstractOwnableSynchronizer lock) {
         for (HeldLock held : locks) {

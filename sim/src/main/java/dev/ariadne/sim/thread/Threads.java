@@ -24,16 +24,22 @@ public final class Threads {
     /** A thread yields after this many clock readings, because it may be waiting for time to pass. */
     private static final int READINGS_MAX = 2_000;
 
-    /** A traced run looks at the stack for at most this many readings of the clock in one slice, so that a busy wait stays cheap. */
+    /** A traced run samples the stack for at most this many clock readings in one slice, so that a busy wait stays cheap. */
     private static final int READINGS_OBSERVED = 32;
 
     /** Some bugs need frequent thread switches, and others need one thread to run far ahead of another. */
     private static final int[] PLACES_PER_PREEMPTION = {3, 8, 24, 72};
 
-    /** Half of the processes switch threads at every one of their first points in the user's code, which finds races that need several switches. */
+    /**
+     * Half of the processes switch threads at each of their first scheduling points in user code, up to this number. This finds races that need
+     * several switches.
+     */
     private static final int EAGER_PREEMPTIONS = 100;
 
-    /** A switch is the most expensive step of a run, so preemptions at a site become rarer after each this many passes, down to a limit. */
+    /**
+     * A thread switch is the most expensive step of a run. Preemptions at a site therefore become rarer each time it has been passed this many more
+     * times, down to a minimum rate.
+     */
     private static final int HOT_SITE_PASSES = 128;
 
     private static final int HOT_SITE_RARITY = 16;
@@ -247,7 +253,7 @@ public final class Threads {
         }
     }
 
-    /** Reports an unhashed detail; see {@link Trace#tellsDetails}. */
+    /** Reports a detail that does not affect the run's hash; see {@link Trace#tellsDetails}. */
     void detail(String kind, String text) {
         Trace trace = host.trace();
         if (trace.tellsDetails()) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Instruments the JDK of the running JVM, once. Threads outside a simulation see the JDK's usual behaviour.
  *
- * <p>The agent rejects a JDK that lacks a method which a required rule intercepts, because programs could escape from the simulation there.
+ * <p>The agent rejects a JDK that lacks a method which a required rule intercepts, because programs could otherwise escape from the simulation
+ * through that method.
  */
 public final class Agent {
     private static final String[] OPENED = {

@@ -15,7 +15,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
-/** Creates the jars that the JVM needs for an agent and for its boot class path, from the location of these classes. */
+/** Creates the jars that the JVM needs for an agent and for its boot class path. Their contents are copied from where these classes were loaded. */
 final class AgentJars {
     private AgentJars() {}
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the JVM's instrumentation, either at startup with {@code -javaagent} or when {@link Attacher} loads the agent. */
 public final class AgentMain {
-    @SuppressWarnings("UnusedVariable") // read by its name
+    @SuppressWarnings("UnusedVariable") // read by reflection
     private static volatile @Nullable Instrumentation given;
 
     private AgentMain() {}

@@ -107,7 +107,10 @@ class CallRewriter extends MethodVisitor {
         };
     }
 
-    /** Returns the JDK class that declares a method with a rule, if the call names one of its subclasses, and otherwise the named class. */
+    /**
+     * Returns the JDK class that declares the called method, if that method has a rule and the call names a subclass. Otherwise returns the class
+     * that the call names.
+     */
     private String declaring(String type, String called) {
         if (isMonitorMethod(called) || (called.equals(HASH_CODE) && !type.equals("java/lang/String"))) {
             return OBJECT;
@@ -135,7 +138,7 @@ class CallRewriter extends MethodVisitor {
             }
         }
         Hook hook = rules.calls.get(call);
-        if (hook == null || owner.equals(THREAD)) { // it calls its own methods as they are
+        if (hook == null || owner.equals(THREAD)) { // Thread's own calls are not replaced
             return null;
         }
         rules.matched.add(call);

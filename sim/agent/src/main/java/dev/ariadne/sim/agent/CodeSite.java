@@ -25,7 +25,7 @@ public final class CodeSite {
     private static final Map<String, CodeSite> KNOWN = new HashMap<>();
     private static volatile CodeSite[] all = new CodeSite[1024];
 
-    /** Stands for all sites in generated classes, and for a thread that has not reached any site. Its index is 0. */
+    /** The placeholder for all sites in generated classes, and for the position of a thread that has not reached any site. Its index is 0. */
     public static final CodeSite UNKNOWN =
             of("unknown", new StackTraceElement("", "", null, -1), Kind.CALL, "", "");
 
@@ -82,7 +82,10 @@ public final class CodeSite {
         return kind;
     }
 
-    /** Returns the field or variable that the instruction uses, or else its type. Sites with equal subjects probably use the same object. */
+    /**
+     * Returns the name of the field or variable that the instruction uses, or the type of the object if no name is known. Sites with equal subjects
+     * probably use the same object.
+     */
     public String subject() {
         return subject;
     }

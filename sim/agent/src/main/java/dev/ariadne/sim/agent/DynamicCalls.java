@@ -8,9 +8,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Examines the call sites and constants that a program class links at run time. The JVM links each of them once, so a result that keeps objects
- * of one process would show them to the next. {@code LinkHooks} reports such a call site when it is linked, because most never are: the Scala
- * compiler adds one to every class that has a lambda.
+ * Examines the call sites and constants that a program class links at run time. The JVM links each of them only once, so a linked result that
+ * references objects of one process would expose those objects to the next process. {@code LinkHooks} reports such a call site only when it is
+ * linked, because most of them are never linked. For example, the Scala compiler adds one to every class that has a lambda.
  */
 final class DynamicCalls extends MethodVisitor {
     private static final String SWITCHES = "java/lang/runtime/SwitchBootstraps";

@@ -3,7 +3,7 @@ package dev.ariadne.sim.agent;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Reports the actions of a program that lead to a simulated collection: allocating arrays, creating thread locals, polling references. */
+/** Reports the program actions that can trigger a simulated garbage collection: allocating arrays, creating thread locals and polling references. */
 final class HeapAccesses extends MethodVisitor {
     private static final String HOOKS = Rules.HOOKS + "GarbageHooks";
 

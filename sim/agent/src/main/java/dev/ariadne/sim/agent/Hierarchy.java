@@ -23,7 +23,7 @@ final class Hierarchy {
     /** Whether a class, by its internal name, is part of the program. */
     private final Predicate<String> isOfProgram;
 
-    /** Knows the shared classes; null if this hierarchy reads them itself. */
+    /** The hierarchy to consult for shared classes, or null if this hierarchy reads their class files itself. */
     private final @Nullable Hierarchy base;
 
     private final Map<String, Info> known = new ConcurrentHashMap<>();
@@ -40,7 +40,10 @@ final class Hierarchy {
         known.put("java/lang/Object", NOTHING);
     }
 
-    /** Returns a hierarchy that knows the shared classes and one program class. Asking a program's own loader for others would run its code. */
+    /**
+     * Returns a hierarchy that knows the shared classes and only one program class. Requesting other classes from a loader that the program created
+     * would run program code.
+     */
     Hierarchy withOnly(ClassReader reader) {
         Hierarchy only = new Hierarchy(type -> null, isOfProgram, this);
         only.addIfUnknown(reader);
@@ -62,7 +65,7 @@ final class Hierarchy {
         return info(type).methods.contains(method);
     }
 
-    /** Whether the search for a method reaches a program class that this hierarchy does not know. */
+    /** Returns whether resolving a method reaches a program class that this hierarchy does not know. */
     boolean isUnresolved(String type, String method) {
         for (String at = type; at != null && isOfProgram(at) && !declares(at, method); at = info(at).parent) {
             if (info(at) == NOTHING) {
@@ -105,7 +108,7 @@ final class Hierarchy {
         return at;
     }
 
-    /** Whether a class of the program has static state that each process initializes again. */
+    /** Returns whether a program class has static state that must be initialized again for each process. */
     boolean isInitialized(String type) {
         for (String at = type; at != null && isOfProgram.test(at); at = info(at).parent) {
             if (info(at).isInterface) {
@@ -154,7 +157,7 @@ final class Hierarchy {
         return info(type).isPublic;
     }
 
-    /** Returns the class that declares a static field, which an instruction can name through a subtype. */
+    /** Returns the class that declares a static field. An instruction can refer to the field through a subtype of that class. */
     Info declaring(String type, String field) {
         Info info = info(type);
         if (info == NOTHING || info.fields.containsKey(field)) {

@@ -14,7 +14,7 @@ import org.objectweb.asm.Type;
 
 /**
  * Adds a check to each instruction at which the JVM initializes a class (JVMS 5.5). A reusable class calls the generated check of the target
- * directly. Any other class knows nothing about its targets until it runs, and calls a hook.
+ * directly. Any other class calls a hook, because its targets are not known until it runs.
  */
 final class InitializationChecks extends MethodVisitor {
     private final ProgramClass.Context context;
@@ -23,12 +23,15 @@ final class InitializationChecks extends MethodVisitor {
     private final boolean checksOwnFields;
     private final boolean hasFrames;
 
-    /** Labels at the current position, and their replacements where a check was inserted between a label and its {@code new} instruction. */
+    /** The labels at the current position. If a check is inserted between a label and its {@code new} instruction, the label gets a replacement. */
     private final List<Label> here = new ArrayList<>();
 
     private final Map<Object, Object> moved = new HashMap<>();
 
-    /** The class that was checked last, if no call or jump target has followed. No other thread can have run since then. */
+    /**
+     * The class that was checked last, or null if a call or jump target has followed the check. Without either, no other thread can have run since
+     * the check.
+     */
     private @Nullable String checked;
 
     /** @param isLean whether the method is close to the JVM's size limit, so that redundant checks must be left out */

@@ -21,8 +21,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Copies the statements of a static initializer that set up some of its class's fields into a {@link Runnable}, so that each process can run
- * them again. The copy is a hidden nestmate of the class, because a loaded class cannot get new methods.
+ * Copies part of a static initializer into a {@link Runnable}, so that each process can run it again. That part consists of the statements that set
+ * up the selected fields. The copy is a hidden nestmate of the class, because a loaded class cannot get new methods.
  *
  * <p>A statement is copied if it assigns one of the fields, or if it assigns no static field and uses one of the fields, directly or through
  * code of the same class or a nested class. The statements that prepare its local variables are copied with it. All other statements, such as
@@ -139,7 +139,7 @@ final class InitializerCopy {
             if (!owner.equals(type) && !owner.startsWith(type + "$")) {
                 continue;
             }
-            // An instance of a nested class is usually an action that other code runs at once.
+            // An instance of a nested class is usually an action that other code runs immediately.
             boolean isAction = !owner.equals(type) && called.startsWith("<init>");
             for (Map.Entry<String, Statements> method : methodsOf(owner).entrySet()) {
                 if ((isAction || method.getKey().equals(called))

@@ -121,7 +121,7 @@ public final class InterfaceState {
         public void visitInnerClass(String inner, @Nullable String outer, @Nullable String simple, int access) {}
     }
 
-    /** Copies the values to the fields of the interface, where reflection and method handles read them. */
+    /** Copies the holder's values to the fields of the interface, where reflection and method handles read them. */
     public static void show(Class<?> ofInterface, Class<?> holder) {
         new StaticFields(holder).copyTo(ofInterface);
     }

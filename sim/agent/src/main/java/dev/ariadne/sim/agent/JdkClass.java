@@ -154,8 +154,8 @@ final class JdkClass extends ClassVisitor {
         }
 
         /**
-         * Emits the hook that enters or exits a monitor in the simulation before the JVM does. If the class waits on its monitors, the JVM locks
-         * a stand-in instead, because a waiting thread would keep holding the real monitor.
+         * Emits a call of the hook that enters or exits a monitor in the simulation before the JVM does. If the class waits on its monitors, the JVM
+         * locks a stand-in instead, because a waiting thread would keep holding the real monitor.
          */
         private void monitor(String hook) {
             if (waitsOnMonitors) {
@@ -261,7 +261,7 @@ final class JdkClass extends ClassVisitor {
             return types.toArray(new Type[0]);
         }
 
-        /** Returns a type as hooks declare it. They use {@code Object} for internal types of the JDK. */
+        /** Returns the type that a hook's signature uses for the given type. Hooks use {@code Object} for internal types of the JDK. */
         private Type shown(Type type) {
             boolean isInternal = type.getSort() == Type.OBJECT
                     && !(type.getInternalName().startsWith("java/")

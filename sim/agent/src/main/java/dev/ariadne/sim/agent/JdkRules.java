@@ -92,7 +92,8 @@ final class JdkRules {
     }
 
     private static void internals(Rules rules) {
-        // All runs share the JVM's table of types, so a thread can block there on a thread of another run.
+        // All runs share the JVM's table of method types, so a thread that uses it can be blocked by a thread of
+        // another run.
         rules.outside("java/lang/invoke/MethodType.makeImpl(Ljava/lang/Class;[Ljava/lang/Class;Z)"
                 + "Ljava/lang/invoke/MethodType;");
         // Flight Recorder records the errors of all threads under its own locks.

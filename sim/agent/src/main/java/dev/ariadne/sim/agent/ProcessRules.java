@@ -44,7 +44,7 @@ final class ProcessRules {
         String classAndName = "(Ljava/lang/Class;Ljava/lang/String;";
         rules.answer("java/lang/Runtime.load0" + classAndName + ")V", "ProcessHooks.load");
         rules.answer("java/lang/Runtime.loadLibrary0" + classAndName + ")V", "ProcessHooks.loadLibrary");
-        // The JVM binds a native method once, for whichever process calls it first.
+        // The JVM binds a native method only once, in whichever process calls it first.
         rules.outside(
                 "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/String;)J",
                 "java/lang/ClassLoader.findNative(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;Ljava/lang/String;)J");

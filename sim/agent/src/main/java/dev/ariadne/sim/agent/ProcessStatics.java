@@ -6,9 +6,9 @@ import java.util.Set;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Declares which static fields of the JDK each simulated process has its own copy of. A process gives such a field its first value by running
- * the statements of the static initializer that concern the field (see {@link InitializerCopy}), so the value follows the process's own system
- * properties and class path. Names that the running JDK does not have are ignored, because releases differ.
+ * Declares which static fields of the JDK each simulated process has its own copy of. A process gives such a field its initial value by running the
+ * statements of the static initializer that concern the field (see {@link InitializerCopy}), so the value follows the process's own system properties
+ * and class path. Names that the running JDK does not have are ignored, because releases differ.
  */
 final class ProcessStatics {
     /** Final fields of these types cannot differ between processes, and the JIT compiler needs many of them to be constants. */
@@ -73,7 +73,7 @@ final class ProcessStatics {
         counterPackages.add(name);
     }
 
-    /** Names classes that use a declared field of their superclass under their own name. */
+    /** Declares subclasses whose bytecode refers to an inherited per-process field through the name of the subclass. */
     void inheritedBy(String... subclasses) {
         named.addAll(List.of(subclasses));
     }

@@ -115,8 +115,8 @@ final class ProgramClass extends ClassVisitor {
         if (version >= Opcodes.V1_5) {
             super.visit(classVersion, access, className, signature, parentName, interfaces);
         } else {
-            // The added code loads class constants, which needs Java 5. That version also checks the flags of
-            // interfaces.
+            // The added code loads class constants, which requires class file version Java 5. From that version on, the
+            // JVM also checks the access flags of interfaces.
             super.visit(Opcodes.V1_5, modern(access), className, signature, parentName, interfaces);
         }
     }
@@ -243,7 +243,10 @@ final class ProgramClass extends ClassVisitor {
         end(body);
     }
 
-    /** Generates the slow path, which initializes the superclass and then this class if the loader assigns that to the current thread. */
+    /**
+     * Generates the slow path. If the loader chooses the current thread to initialize this class, the slow path initializes the superclass and then
+     * this class.
+     */
     private void generatePrepare() {
         MethodVisitor body = begin(PREPARE);
         Label from = new Label();
@@ -277,7 +280,7 @@ final class ProgramClass extends ClassVisitor {
         end(body);
     }
 
-    /** Passes the initializer's exception or null, which is on the stack, to the loader, and returns. */
+    /** Emits code that passes the value on the stack (the initializer's exception, or null) to the loader and then returns. */
     private void reportEnd(MethodVisitor body) {
         body.visitLdcInsn(Type.getObjectType(name));
         body.visitInsn(Opcodes.SWAP);

@@ -38,8 +38,8 @@ final class ProgramMethod extends CallRewriter {
     private final ReleaseHandlers releases = new ReleaseHandlers(mv);
 
     /**
-     * Maps each handler that could catch {@code Gone} to its new entry point. The entry points follow the method's code, where no handler
-     * applies, so they can rethrow that error.
+     * Maps each handler that could catch {@code Gone} to its new entry point. The entry points are placed after the method's code, where no handler
+     * applies, so they can rethrow {@code Gone}.
      */
     private final Map<Label, Label> entries = new LinkedHashMap<>();
 
@@ -54,7 +54,10 @@ final class ProgramMethod extends CallRewriter {
     /** The local that counts loop iterations, or −1 if the method has no loop. */
     private final int turns;
 
-    /** Maps each loop head to the code that counts an iteration before it jumps there. That code follows the method's own code. */
+    /**
+     * Maps each loop head to the generated code that counts an iteration and then jumps to the loop head. The generated code follows the method's own
+     * code.
+     */
     private final Map<Label, Label> returns = new LinkedHashMap<>();
 
     private final Set<Label> passed = new HashSet<>();
@@ -114,7 +117,7 @@ final class ProgramMethod extends CallRewriter {
         }
     }
 
-    /** Makes a class loader return the hooks, whatever its own rules for delegation are. */
+    /** Emits code that makes a class loader return the hook classes, regardless of the loader's own delegation rules. */
     private void findHooks() {
         Label other = new Label();
         super.visitVarInsn(Opcodes.ALOAD, 1);

@@ -8,7 +8,7 @@ import org.objectweb.asm.MethodVisitor;
 
 /**
  * Keeps rewritten {@code synchronized} blocks compilable. The exception handler that releases the monitor of such a block covers its own
- * instructions, and HotSpot's client compiler rejects the whole method if one of them is a call. This class lets a rewriter end the covered
+ * instructions. HotSpot's client compiler rejects the whole method if one of these instructions is a call. This class lets a rewriter end the covered
  * range before it calls a hook.
  */
 final class ReleaseHandlers {
@@ -66,7 +66,7 @@ final class ReleaseHandlers {
         }
     }
 
-    /** Ends the ranges that cover the current instruction as part of their own handler. */
+    /** Ends each exception range whose own handler contains the current instruction. */
     void endSelfCoveringRanges() {
         for (int i = ranges.size() - 1; i >= 0; i--) {
             if (ranges.get(i).isInHandler) {
@@ -75,7 +75,7 @@ final class ReleaseHandlers {
         }
     }
 
-    /** Returns whether the current instruction belongs to a handler that covers itself. */
+    /** Returns whether the current instruction belongs to an exception handler that lies inside its own protected range. */
     boolean isInHandler() {
         for (int i = 0; i < ranges.size(); i++) {
             if (ranges.get(i).isInHandler) {

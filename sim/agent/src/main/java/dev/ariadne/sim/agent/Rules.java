@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * Maps methods and fields of the JDK to hooks. A method is written {@code java/lang/System.nanoTime()J}. A hook is a static method in the
  * package {@code hook} that takes the receiver first.
  *
- * <p>The rules record their matches, because signatures change between releases and a rule that does not match allows a simulation escape.
+ * <p>This class records which rules have matched. Signatures change between JDK releases, and a rule that does not match allows a simulation escape.
  */
 final class Rules {
     static final String HOOKS = "dev/ariadne/sim/hook/";
@@ -81,7 +81,7 @@ final class Rules {
 
     private final List<String> waiting = new ArrayList<>();
 
-    /** Prefixes of further such classes. */
+    /** The name prefixes of additional classes that are rewritten like those in {@link #searched}. */
     private final List<String> searchedPrefixes = new ArrayList<>();
 
     /** Prefixes of classes whose native methods escape from the simulation. */
@@ -172,7 +172,10 @@ final class Rules {
         firstArguments.put(method, hook(hook));
     }
 
-    /** The method runs outside the simulation if the hook returns true. The hook is called on entry and on exit, and must not change its result. */
+    /**
+     * The method runs outside the simulation if the hook returns true. The hook is called on entry and on exit, and must return the same result both
+     * times.
+     */
     void outsideIf(String method, String hook) {
         searchOwner(method);
         outsideIf.put(method, hook(hook));
@@ -246,7 +249,7 @@ final class Rules {
     }
 
     /**
-     * Declares classes of the JDK, by prefix, whose monitors belong to one machine, either because threads wait on them or because they guard
+     * Declares JDK classes, by prefix, whose monitors belong to one machine. This applies if threads wait on the monitors, or if the monitors guard
      * only that machine's state.
      */
     void waitOnMonitors(String... prefixes) {
@@ -267,7 +270,7 @@ final class Rules {
         if (searched.contains(className)) {
             return true;
         }
-        for (int i = 0; i < searchedPrefixes.size(); i++) { // no iterator, whose class may be the one asked for
+        for (int i = 0; i < searchedPrefixes.size(); i++) { // an iterator's class could be the one being loaded
             if (className.startsWith(searchedPrefixes.get(i))) {
                 return true;
             }
@@ -281,7 +284,7 @@ final class Rules {
             try {
                 Class.forName(name.replace('/', '.'), false, null);
             } catch (ClassNotFoundException e) {
-                // the class belongs to another release; JdkRequirements checks for essential ones
+                // the class belongs to another release; JdkRequirements checks the essential rules
             }
         }
     }

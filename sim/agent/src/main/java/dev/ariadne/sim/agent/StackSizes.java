@@ -19,7 +19,7 @@ final class StackSizes extends ClassVisitor {
         this.writer = writer;
     }
 
-    /** Returns the visitor through which a class must reach a writer that has the flag {@code COMPUTE_MAXS}. */
+    /** Returns the visitor that must be placed in front of a writer that has the flag {@code COMPUTE_MAXS}. */
     static ClassVisitor of(ClassWriter writer, boolean isLoaded) {
         return isLoaded ? new StackSizes(writer) : writer;
     }

@@ -9,13 +9,13 @@ final class StateRules {
     static void add(Rules rules) {
         ProcessStatics statics = statics();
         for (String name : statics.namedClasses()) {
-            // A prefix covers the nested classes, and does not load the class as an exact name would.
+            // A prefix also matches the nested classes. Unlike an exact name, it does not cause the class to be loaded.
             rules.search(name.equals("java/lang/Thread") ? name : name + "*");
         }
         for (String name : statics.declaredPackages()) {
             rules.search(name + "/*");
         }
-        // These classes use fields that are declared by their type or in another class.
+        // These classes use fields that are per-process because of their type, or that another class declares.
         rules.search(
                 "com/sun/beans/*",
                 "com/sun/jmx/*",
@@ -29,17 +29,19 @@ final class StateRules {
         String context = "Ljavax/net/ssl/SSLContext;";
         rules.answer("javax/net/ssl/SSLContext.getDefault()" + context, "SecurityHooks.getDefault");
         rules.answer("javax/net/ssl/SSLContext.setDefault(" + context + ")V", "SecurityHooks.setDefault");
-        // So is the logger of security events, which machines therefore do not log.
+        // The logger of security events is also accessed through a VarHandle, so machines do not log these events.
         rules.answer("jdk/internal/event/EventHelper.isLoggingSecurity()Z", "SecurityHooks.logsEvents");
-        // All processes share the standard levels, and only the first one would load their localized names.
+        // All processes share the standard log levels, so only the first process would load their localized names.
         rules.outsideIf(
                 "java/util/logging/Level.computeLocalizedLevelName(Ljava/util/Locale;)Ljava/lang/String;",
                 "StaticHooks.isStandardLevel");
-        // These classes time work that a warm JVM skips, so their performance counters must not take simulated time.
+        // These classes measure the duration of work that a warm JVM skips, so reading the clock for their performance
+        // counters must not take simulated time.
         for (String type : List.of("java/lang/ClassLoader", "java/util/zip/ZipFile", "jdk/internal/perf/PerfCounter")) {
             rules.callWithin(type, "java/lang/System.nanoTime()J", "StaticHooks.realNanoTime");
         }
-        // The JDK records some properties when it starts, so a process must record them before it can change them.
+        // The JDK records some system properties at startup. A process must therefore record its own copies before the
+        // program can change the properties.
         for (String method : List.of(
                 "getProperties()Ljava/util/Properties;",
                 "setProperties(Ljava/util/Properties;)V",

@@ -16,8 +16,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Splits a method into its top-level statements, each of which can be copied without the others. A statement ends where the operand stack is
- * empty and neither a jump nor an exception handler crosses. The method must be read with expanded frames.
+ * Splits a method into its top-level statements, each of which can be copied without the others. A statement ends where the operand stack is empty
+ * and no jump or exception range spans the boundary. The method must be read with expanded frames.
  */
 final class Statements extends MethodVisitor {
     /** A sequence of instructions and the members and local variables that it uses. */
@@ -255,7 +255,7 @@ final class Statements extends MethodVisitor {
     }
 
     private static int staticCallGrowth(String descriptor) {
-        int sizes = Type.getArgumentsAndReturnSizes(descriptor); // counts a receiver
+        int sizes = Type.getArgumentsAndReturnSizes(descriptor); // the argument size includes a receiver
         return (sizes & 3) - (sizes >> 2) + 1;
     }
 

@@ -24,7 +24,7 @@ final class SwitchPoints {
     private static final Set<String> MAYBE_CONCURRENT =
             Set.of("java/util/Map", "java/util/Set", "java/util/Queue", "java/util/Deque");
 
-    /** Types that are thread-safe only in some implementations, and are too common to be switch points in the others. */
+    /** Types that are thread-safe only in some implementations. Calls on the other implementations are too common to be switch points. */
     private static final Set<String> MAYBE_SYNCHRONIZED = Set.of("java/util/List", "java/util/Collection");
 
     private static final Set<String> SYNCHRONIZED = Set.of(
@@ -56,7 +56,7 @@ final class SwitchPoints {
     private int line = -1;
     private final Map<Integer, Integer> sitesOnLine = new HashMap<>();
 
-    /** The latest field of each type that the current line has read. It is probably the receiver of a call on that type. */
+    /** For each type, the field that the current source line has read most recently. That field is probably the receiver of a call on the type. */
     private final Map<String, String> fieldsOnLine = new HashMap<>();
 
     private String lastField = "";
@@ -192,7 +192,7 @@ final class SwitchPoints {
         }
     }
 
-    /** Names the receivers of calls after local variables, which a class file lists after the code. */
+    /** Gives each call receiver the name of its local variable. This happens last, because a class file lists the local variables after the code. */
     void endOfMethod() {
         variables.forEach((descriptor, name) -> {
             if (!name.isEmpty()) {

@@ -8,8 +8,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Turns synchronized methods into methods with a synchronized block. The JVM enters a method's monitor before any of its code runs, so the
- * simulation could not block a thread there. The methods of a loaded class must keep their modifiers, so they report entry and exit instead.
+ * Turns synchronized methods into methods with a synchronized block. The JVM enters a method's monitor before any of its code runs, so the simulation
+ * could not block a thread there. The methods of a loaded class must keep their modifiers, so they call hooks on entry and on exit instead.
  */
 final class SynchronizedMethods extends ClassVisitor {
     private final String owner;

@@ -46,7 +46,7 @@ final class ThreadRules {
             }
         }
         rules.search("java/lang/ThreadBuilders", "java/lang/ThreadBuilders$BoundVirtualThread");
-        // Virtual threads of a machine are each bound to a thread of their own, as on a JVM that knows no better.
+        // Each virtual thread of a machine is bound to its own thread, as on a JVM without continuation support.
         rules.answer("jdk/internal/vm/ContinuationSupport.isSupported()Z", "StateHooks.hasContinuations");
         rules.answer(
                 "java/lang/Thread.getState()Ljava/lang/Thread$State;", "ThreadHooks.isSimulated", "StateHooks.state");
@@ -58,7 +58,10 @@ final class ThreadRules {
         rules.answer("java/lang/Thread.getAllStackTraces()Ljava/util/Map;", "StateHooks.stacks");
     }
 
-    /** Intercepts the callee, except for methods that are native, synchronized or intrinsic on this JDK. */
+    /**
+     * Intercepts the waiting methods in their bodies. Methods that are native, synchronized or intrinsic on this JDK are intercepted at their call
+     * sites.
+     */
     private static void waiting(Rules rules) {
         String thread = "java/lang/Thread.";
         BiConsumer<String, String> dependsOnJdk = Runtime.version().feature() >= 21 ? rules::answer : rules::call;
@@ -132,7 +135,10 @@ final class ThreadRules {
                         "FailureHooks.reported"));
     }
 
-    /** Adds rules for constants that the JDK derives from the number of processors, which determine how long threads spin before they block. */
+    /**
+     * Adds rules for the constants that the JDK derives from the number of processors. These constants determine how long threads spin before they
+     * block.
+     */
     private static void processors(Rules rules) {
         String concurrent = "java/util/concurrent/";
         for (String type : List.of("ConcurrentHashMap", "atomic/Striped64", "Phaser", "Exchanger")) {

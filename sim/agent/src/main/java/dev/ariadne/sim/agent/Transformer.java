@@ -39,7 +39,7 @@ final class Transformer implements ClassFileTransformer {
         this.hierarchy = hierarchy;
     }
 
-    /** Loads every class that rewriting needs, because the JVM does not show a transformer the classes that it loads itself. */
+    /** Loads every class that rewriting needs, because the JVM does not pass a transformer the classes that are loaded during a transformation. */
     void warmUp(byte[] timer) {
         rewriteShared("java/util/Timer", timer, true);
         isShared(ClassLoader.getSystemClassLoader(), "java/util/Timer");

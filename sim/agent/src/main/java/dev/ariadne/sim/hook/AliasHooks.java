@@ -5,8 +5,9 @@ import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets each process generate its own classes in a {@link ProgramLoader} that earlier processes have used. A loader can define a name only once,
- * so the JVM knows a generated class by an alias. These hooks translate the names that a program passes in, and {@link Names} translates back.
+ * Lets each process generate its own classes in a {@link ProgramLoader} that earlier processes have used. A loader can define each name only once, so
+ * a generated class is defined under an alias. These hooks translate the names that a program passes in to aliases, and {@link Names} translates the
+ * aliases back.
  */
 public final class AliasHooks {
     private AliasHooks() {}

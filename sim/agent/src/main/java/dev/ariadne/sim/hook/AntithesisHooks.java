@@ -14,7 +14,7 @@ public final class AntithesisHooks {
         void passed(String name);
 
         /**
-         * Reports an assertion that must always hold, and that did not.
+         * Reports an assertion that must always hold, but that failed in this call.
          *
          * @param details the program's JSON object, if it passed one
          */
@@ -74,7 +74,7 @@ public final class AntithesisHooks {
             case "sometimesAll" ->
                 to.sometimes(String.valueOf(arguments[1]), !((Map<?, ?>) arguments[0]).containsValue(false));
             case "rawAssert" -> raw(arguments, to);
-            case "rawGuidance" -> {} // It only steers the search of Antithesis.
+            case "rawGuidance" -> {} // This call only guides the search on the Antithesis platform.
             case "setupComplete" -> to.event("antithesis_setup", arguments[0]);
             case "sendEvent" -> to.event(String.valueOf(arguments[0]), arguments[1]);
             default -> {
@@ -96,7 +96,7 @@ public final class AntithesisHooks {
         if (operator == null) {
             return false;
         }
-        // The SDK compares doubles too, so both give the same verdict for large longs and for NaN.
+        // The SDK also compares the values as doubles, so the results are the same for large longs and for NaN.
         double left = ((Number) arguments[0]).doubleValue();
         double right = ((Number) arguments[1]).doubleValue();
         boolean holds =
@@ -138,7 +138,7 @@ public final class AntithesisHooks {
         }
     }
 
-    /** Handles calls from the test method. It belongs to no process, so a failed assertion is thrown. */
+    /** Handles calls from the test method. That method belongs to no simulated process, so a failed assertion throws an error directly. */
     private static final class OutsideMachines implements Listener {
         @Override
         public void passed(String name) {}

@@ -33,7 +33,10 @@ public final class Baton {
         }
     }
 
-    /** Waits for the baton. Returns false, and keeps the interrupt status, if a thread that is not simulated is interrupted first. */
+    /**
+     * Waits for the baton. Returns false, and keeps the interrupt status, if the waiting thread is not simulated and is interrupted before the baton
+     * arrives.
+     */
     public boolean take() {
         while (!isGiven) {
             Thread thread = Thread.currentThread();

@@ -53,7 +53,7 @@ public final class ChanceHooks {
         }
     }
 
-    /** Replaces a generator that took its seed from a counter of the whole JVM, as the LXM and xoshiro families do. */
+    /** Replaces a generator that was seeded from a JVM-wide counter, as generators of the LXM and xoshiro families are. */
     public static RandomGenerator reseed(RandomGenerator created, RandomGeneratorFactory<?> factory) {
         return reseed(created, factory.name(), RandomGenerator.class);
     }
@@ -77,13 +77,13 @@ public final class ChanceHooks {
         return guest == null ? generator.addAndGet(delta) : (int) guest.draw() | 1;
     }
 
-    /** A number that ends up in the name of a pool. */
+    /** Returns the number that becomes part of a thread pool's name. */
     public static int getAndIncrement(AtomicInteger counter) {
         Guest guest = Guest.current();
         return guest == null ? counter.getAndIncrement() : 1 + guest.next(Guest.Series.POOL);
     }
 
-    /** The number of a record of {@code java.util.logging}. */
+    /** Returns the sequence number of a {@code java.util.logging} record. */
     public static long logRecord(AtomicLong counter) {
         Guest guest = Guest.current();
         return guest == null ? counter.getAndIncrement() : guest.next(Guest.Series.LOG_RECORD);
@@ -114,7 +114,7 @@ public final class ChanceHooks {
         return guest == null ? real : guest.salt() >>> 32;
     }
 
-    /** Whether that iteration goes backwards. */
+    /** Returns whether {@code Set.of} and {@code Map.of} iterate in reverse order. */
     public static boolean reverse(boolean real) {
         Guest guest = Guest.current();
         return guest == null ? real : (guest.salt() & 1) == 0;

@@ -41,7 +41,7 @@ public final class CommonPoolHooks {
         return Guest.isHere() ? parallelism(0) > 1 : real;
     }
 
-    /** Returns the default executor of asynchronous tasks before JDK 25, where a pool with one worker is not used for them. */
+    /** Returns the default executor of asynchronous tasks before JDK 25. Those releases do not use the common pool if it has only one worker. */
     public static Executor asyncExecutor(Executor real) {
         Guest guest = Guest.current();
         if (guest == null) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The handle of a simulated process, which is the only process that its machine shows. */
+/** The handle of a simulated process. A machine exposes no other process to the program. */
 final class CurrentProcess implements ProcessHandle {
     private final Guest guest;
 

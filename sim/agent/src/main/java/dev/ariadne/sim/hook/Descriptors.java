@@ -40,7 +40,7 @@ final class Descriptors {
         return guest;
     }
 
-    /** Does the same for hooks that only guests call. */
+    /** Like {@link #enterOr}, for hooks that are called only on simulated threads. */
     static Guest enter() {
         Guest guest = enterOr();
         if (guest == null) {

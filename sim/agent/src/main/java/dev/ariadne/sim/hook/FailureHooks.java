@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reports exceptions that end a thread or a task to the process, and tracks whether the program retrieves those of tasks. */
+/** Notifies the process of exceptions that end a thread or a task. Also tracks whether the program retrieves the exception of a failed task. */
 @SuppressWarnings("overloads") // only rewritten bytecode calls these methods
 public final class FailureHooks {
     /** The state of a {@link FutureTask} whose task has thrown. */
@@ -17,7 +17,7 @@ public final class FailureHooks {
 
     private FailureHooks() {}
 
-    /** Replaces {@code Thread.dispatchUncaughtException}. Nothing escapes, because the JVM would print it on the real console. */
+    /** Replaces {@code Thread.dispatchUncaughtException}. This method never throws, because the JVM would print the exception on the real console. */
     public static void dispatch(Thread thread, Throwable thrown) {
         if (ThreadHooks.isUncaughtSettled(thread, thrown)) {
             return;
@@ -32,7 +32,7 @@ public final class FailureHooks {
         }
     }
 
-    /** Sees exceptions that a library catches itself and then passes to the thread's handler. */
+    /** Observes exceptions that a library catches itself and then passes to the thread's handler. */
     public static void handled(ThreadGroup group, Thread thread, @Nullable Throwable thrown) {
         Guest guest = Guest.current();
         if (guest != null && thrown != null && !(thrown instanceof Gone)) {
@@ -97,7 +97,7 @@ public final class FailureHooks {
         reported(Privileged.field(future, CompletableFuture.class, "result"));
     }
 
-    /** Sees the encoded result of a {@link CompletableFuture} on its way to the program. */
+    /** Observes the encoded result of a {@link CompletableFuture} before it is returned to the program. */
     public static void reported(@Nullable Object result) {
         if (result != null
                 && Guest.isHere()

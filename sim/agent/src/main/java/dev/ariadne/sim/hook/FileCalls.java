@@ -17,12 +17,12 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The file operations of a machine, as the JDK's hooks need them. */
+/** The file operations of a machine that the hooks in the JDK call. */
 public abstract class FileCalls {
     /** Whether a path is a readable real file, such as one of the JDK or the program's class path. */
     public abstract boolean isOutside(String path);
 
-    // Open files. Their numbers never collide with real descriptors.
+    // Operations on open files. Simulated descriptor numbers never collide with real ones.
 
     public abstract int openInput(String path) throws FileNotFoundException;
 

@@ -43,7 +43,10 @@ public final class FileHooks {
         return guest.files();
     }
 
-    /** Returns whether the machine answers for a file. The JDK rejects a path with a NUL character without calling the operating system. */
+    /**
+     * Returns whether the simulated machine handles operations on a file. The JDK rejects a path with a NUL character without calling the operating
+     * system.
+     */
     public static boolean isOurs(File file) {
         Objects.requireNonNull(file); // Unsafe would crash the JVM
         return Guest.isHere() && ((String) Guest.UNSAFE.getReference(file, PATH)).indexOf(0) < 0;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 
 /**
- * Gives each process its own installed file system providers. Providers keep state, such as the open zip file systems, and those on the class
+ * Gives each process its own installed file system providers. Providers keep state, such as the open zip file systems, and providers from the class
  * path must run as part of the program.
  */
 final class FileSystemProviders {

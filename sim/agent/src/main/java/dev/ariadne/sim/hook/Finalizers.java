@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the finalizers of one process, and the actions that it has registered with cleaners of the whole JVM, on a simulated thread. The
- * thread exists only while it has work.
+ * A simulated thread that runs the finalizers of one process, and the actions that the process has registered with JVM-wide cleaners. The thread
+ * exists only while it has work.
  */
 final class Finalizers implements Runnable {
     private static final Method FINALIZE = Reflect.method(Object.class, "finalize");

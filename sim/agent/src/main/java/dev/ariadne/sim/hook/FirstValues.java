@@ -19,7 +19,7 @@ import java.util.logging.Level;
 import java.util.logging.LogManager;
 import org.jspecify.annotations.Nullable;
 
-/** The first values of the per-process fields that a copy of their class's static initializer cannot compute. */
+/** Supplies the initial values of per-process fields when a copy of their class's static initializer cannot compute them. */
 final class FirstValues {
     /** The JDK's {@code java.security} file, without any changes that the host JVM has made. */
     private static volatile @Nullable Map<String, String> securityDefaults;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lets simulated threads make foreign calls only to functions that compute. */
+/** Restricts foreign calls from simulated threads to functions that only perform computation. */
 public final class ForeignHooks {
     private static final Set<String> COMPUTE_ONLY = Set.of(("malloc calloc realloc free aligned_alloc posix_memalign"
                     + " memcpy memmove memset memcmp memchr bcmp strlen strnlen strcmp strncmp strcpy strncpy strcat strchr"

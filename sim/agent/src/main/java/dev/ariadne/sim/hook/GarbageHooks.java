@@ -168,7 +168,7 @@ public final class GarbageHooks {
         }
     }
 
-    /** Filters the exit condition of a cleaner's thread. Its loop ignores all errors, so it would otherwise outlive its process. */
+    /** Filters the exit condition of a cleaner's thread. The thread's loop ignores all errors, so the thread would otherwise outlive its process. */
     public static boolean endsCleaner(boolean isIdle) {
         Guest guest = Guest.current();
         return isIdle || (guest != null && guest.isKilled());
@@ -213,7 +213,7 @@ public final class GarbageHooks {
         };
     }
 
-    /** Takes a new object with a finalizer away from the JVM's finalizer thread, which must never run code of a program. */
+    /** Prevents the JVM's finalizer thread from finalizing a new object, because that thread must never run program code. */
     public static boolean takesFinalizer(Object object) {
         Guest guest = Guest.current();
         if (guest == null) {

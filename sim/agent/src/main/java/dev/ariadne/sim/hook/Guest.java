@@ -12,8 +12,8 @@ import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interface between instrumented code and a simulated thread. The guest replaces the interrupt lock in a field of its {@link Thread}, so one
- * read shows whether a thread is simulated.
+ * The interface between instrumented code and a simulated thread. A guest is stored in the {@link Thread} field that normally holds the interrupt
+ * lock, so a single field read shows whether a thread is simulated.
  */
 public abstract class Guest {
     static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -32,7 +32,7 @@ public abstract class Guest {
     /** Set when this thread enters one of the program's own class loaders. The scheduler clears it. */
     public boolean mayBeLoadingClass;
 
-    /** The JDK collection that the program has called last, if the run interleaves fields. */
+    /** The JDK collection on which the program most recently called a method. It is set only if the run interleaves field accesses. */
     @Nullable
     Object collection;
 
@@ -46,7 +46,7 @@ public abstract class Guest {
 
     private boolean wasInside;
 
-    /** The object that the JVM locks instead of a monitor that the JDK waits on. */
+    /** The object that the JVM locks in place of a monitor on which JDK code may wait. */
     final Object standIn = new Object();
 
     /** The {@code java.util.concurrent} locks that this thread owns, maintained by the management hooks. */
@@ -169,7 +169,7 @@ public abstract class Guest {
     /** Reports that the program is about to wait at the current {@link #site}. */
     public void beforeWait() {}
 
-    /** Returns whether the wait that {@link #beforeWait} announced must end at once. Later calls return false. */
+    /** Returns whether the wait that {@link #beforeWait} announced must end immediately with a spurious wake-up. Later calls return false. */
     public boolean takeSpuriousWakeUp() {
         return false;
     }
@@ -192,7 +192,7 @@ public abstract class Guest {
     /** Enters a monitor of the JDK, which the threads of all machines can contend for. */
     public abstract void enterShared(Object monitor);
 
-    /** Reports that the JVM has entered such a monitor for the current thread without consulting the scheduler. */
+    /** Reports that the JVM has entered a monitor of the JDK for the current thread without consulting the scheduler. */
     public abstract void entered(Object monitor);
 
     public abstract void leaveShared(Object monitor);
@@ -214,7 +214,7 @@ public abstract class Guest {
     /** Returns the next random value of this thread. */
     public abstract long draw();
 
-    /** Returns the next identity hash for the class whose name has the given hash. */
+    /** Returns the next identity hash for instances of a class. The argument is the hash of the class's name. */
     public abstract int drawHash(int kind);
 
     /** Returns a random value that is constant during the run. */
@@ -260,7 +260,7 @@ public abstract class Guest {
     /** Returns the class loader of the program, which is the system class loader of the process. */
     public abstract ClassLoader systemLoader();
 
-    /** Returns an object whose identity stands for the process. It references nothing, so keeping it does not retain the process. */
+    /** Returns a token object that identifies the process. The token references nothing, so keeping it does not keep the process reachable. */
     public abstract Object process();
 
     /** The machine's network. */

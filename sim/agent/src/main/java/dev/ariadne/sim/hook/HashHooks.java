@@ -135,8 +135,8 @@ public final class HashHooks {
 
     private static void settle(Object object, boolean needsIdentity) {
         if (object instanceof Class<?> type) {
-            // Also outside the simulation, where the JDK hashes array, proxy and generated classes to link method
-            // handles.
+            // This also applies outside the simulation, where the JDK hashes array, proxy and generated classes in
+            // order to link method handles.
             if (hasNoHash(type)) {
                 settle(type);
             }
@@ -169,8 +169,8 @@ public final class HashHooks {
     }
 
     /**
-     * Gives an object that all runs share the hash of a name, unless it already has a hash. The JDK keeps such objects in hash tables that both
-     * simulated and real threads search.
+     * Derives the identity hash of an object from the given name, unless the object already has a hash. This is for objects that all runs share. The
+     * JDK keeps such objects in hash tables that both simulated and real threads search.
      */
     static void settle(Object object, String name) {
         write(object, name.hashCode());
@@ -183,7 +183,7 @@ public final class HashHooks {
 
     /**
      * Filters a class that a lookup has just defined. The JVM has linked it, and in doing so has assigned a random hash that no code has seen yet.
-     * A static initializer could have seen it, but the class of a lambda has none that does.
+     * Only a static initializer could have read that hash, and the class of a lambda has no initializer that reads it.
      */
     public static Class<?> defined(Class<?> type, Object definer, boolean isInitialized, @Nullable Object data) {
         if (ProgramLoaders.isProgram(type) && (!isInitialized || type.getName().contains("$$Lambda"))) {

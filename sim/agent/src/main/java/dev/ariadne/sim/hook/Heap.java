@@ -16,7 +16,7 @@ final class Heap {
     /** The reported size of the live objects, which are not measured. */
     static final long LIVE_BYTES = 64L << 20;
 
-    /** The program causes a minor collection, which only the management beans show, whenever it has allocated this much. */
+    /** Each time the program has allocated this many bytes, a minor collection is counted. Only the management beans show it. */
     static final long EDEN_BYTES = 256L << 20;
 
     private static final String KEY = "heap";
@@ -27,7 +27,7 @@ final class Heap {
     /** A few thread locals are normal. More than this many suggests that the program relies on their collection. */
     private static final int THREAD_LOCALS = 1_000;
 
-    /** After this many consecutive calls of {@code System.gc()} that change nothing, only every such call collects. */
+    /** After this many consecutive calls of {@code System.gc()} have changed nothing, only one in this many calls collects garbage. */
     private static final int FUTILE_CALLS = 64;
 
     private static final int BACKOFF_MAX = 20;
@@ -53,7 +53,8 @@ final class Heap {
     /** The program's references and finalizable objects that survived the last collection. */
     private long survivors;
 
-    // Budgets grow while collections find nothing, so that a program that has no garbage to find rarely pays for one.
+    // The thresholds for a collection grow while collections find no garbage, so a program without garbage is rarely
+    // slowed down by one.
     private int backoff;
     private int pollBackoff;
     private long futileCalls;
@@ -137,7 +138,7 @@ final class Heap {
         }
     }
 
-    /** Counts a look at a reference or a queue, since the program may be waiting in a loop for a collection. */
+    /** Counts a poll of a reference or a queue, because the program may be waiting in a loop for a collection. */
     void polled(Guest guest) {
         if (++polls >= POLLS << pollBackoff && isObservable()) {
             pollBackoff = collect(guest, false) ? pollBackoff : Math.min(pollBackoff + 3, BACKOFF_MAX);

@@ -16,7 +16,7 @@ public final class InitHooks {
 
     private InitHooks() {}
 
-    /** Whether a class with this value in {@link ClassShape#STATE} holds the static state of the current process. */
+    /** Returns whether a class holds the static state of the current process, given the value of its {@link ClassShape#STATE} field. */
     public static boolean isReady(@Nullable Object state) {
         return state == READY || (state != null && isCurrentProcess(state));
     }

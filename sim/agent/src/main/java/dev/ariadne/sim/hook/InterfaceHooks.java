@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Provides the network interfaces of a machine: a loopback interface, and one that reaches all other machines. */
+/** Provides the network interfaces of a machine: a loopback interface, and an interface that connects to all other machines. */
 public final class InterfaceHooks {
     private static final String LOOPBACK = "lo";
 

@@ -19,8 +19,8 @@ public final class LinkHooks {
     private LinkHooks() {}
 
     /**
-     * Whether linking a call site happens once for many processes and runs no program code. A program's own loaders and bootstrap methods are
-     * program code, and their classes are never reused.
+     * Returns whether a call site is linked only once for many processes, without running program code. A program's own loaders and bootstrap methods
+     * count as program code, and their classes are never reused.
      */
     public static boolean isShared(
             Object caller, Object bootstrap, Object name, Object type, Object arguments, Object[] appendix) {
@@ -55,7 +55,7 @@ public final class LinkHooks {
         };
     }
 
-    /** The same for JDK 17. */
+    /** The equivalent of the other overload for JDK 17. */
     public static boolean isShared(
             Object caller, int index, Object bootstrap, Object name, Object type, Object arguments, Object[] appendix) {
         return isShared(caller, bootstrap, name, type, arguments, appendix);

@@ -19,7 +19,7 @@ public final class MachineHooks {
         return guest == null ? runtime.availableProcessors() : guest.processors();
     }
 
-    // The reported memory is that of a machine that never runs out.
+    // The reported memory size is constant, because a machine never runs out of memory.
 
     private static final long MEMORY_BYTES = 1L << 30;
 
@@ -96,7 +96,7 @@ public final class MachineHooks {
         }
     }
 
-    /** Returns the platform {@code MBeanServer}, whose type hooks must not name. */
+    /** Returns the platform {@code MBeanServer} as an {@code Object}, because hooks must not refer to its type. */
     public static @Nullable Object beans() {
         Guest guest = Guest.current();
         return guest == null ? null : guest.beans();

@@ -112,7 +112,7 @@ public final class ManagementHooks {
         return server;
     }
 
-    /** Lets the program's own MXBeans refer to platform beans, which the server translates into names. */
+    /** Lets the program's own MXBeans refer to platform beans. The server translates such references into object names. */
     private static void addNames(Platform platform, MBeanServer server) {
         Guest.beginOutside();
         try {
@@ -176,7 +176,7 @@ public final class ManagementHooks {
         return ++platform().servers;
     }
 
-    /** A machine is not a container, so it has no metrics of one. */
+    /** A machine is not a container, so it has no container metrics. */
     public static @Nullable Object containerMetrics() {
         return null;
     }

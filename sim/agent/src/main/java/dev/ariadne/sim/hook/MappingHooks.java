@@ -34,8 +34,8 @@ public final class MappingHooks {
     }
 
     /**
-     * Returns a buffer with the memory of a real mapping, whose cleaner does not unmap that memory. A program that uses the buffer after
-     * cleaning it therefore cannot crash the JVM.
+     * Returns a buffer that shares the memory of a real mapping. The cleaner of this buffer does not unmap the memory. A program that uses the buffer
+     * after cleaning it therefore cannot crash the JVM.
      *
      * @param unmapped runs when a thread of the calling process invokes the cleaner
      */

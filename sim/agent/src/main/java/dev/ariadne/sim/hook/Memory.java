@@ -32,7 +32,7 @@ final class Memory {
         UNSAFE.copyMemory(bytes, BYTES + offset, null, address, length);
     }
 
-    // Vectors: pairs of an address and a length, a word each.
+    // I/O vectors. Each element consists of an address and a length, which take one word each.
 
     private static int lengthAt(long vector, int index) {
         return (int) UNSAFE.getAddress(vector + (2L * index + 1) * WORD);
@@ -88,7 +88,7 @@ final class Memory {
         }
     }
 
-    /** Returns the number of bytes that fit. */
+    /** Copies bytes into the buffers of a vector, and returns the number of bytes that fit. */
     static int scatter(long vector, int count, byte[] bytes) {
         int done = 0;
         for (int i = 0; i < count && done < bytes.length; i++) {

@@ -68,9 +68,9 @@ public final class MonitorHooks {
         return guest == null ? Thread.holdsLock(monitor) : guest.holds(monitor);
     }
 
-    // A real thread must call the original overload, because the overloads call each other.
+    // An unsimulated thread must call the same overload as the program did, because the overloads call each other.
 
-    @SuppressWarnings("WaitNotInLoop") // the loop is the program's
+    @SuppressWarnings("WaitNotInLoop") // the program provides the loop
     public static void wait(Object monitor) throws InterruptedException {
         Guest guest = Guest.current();
         if (guest == null) {

@@ -3,13 +3,16 @@ package dev.ariadne.sim.hook;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Stabilizes the names of generated classes, in which the JVM includes an address and a counter, and hides {@linkplain AliasHooks aliases}. */
+/**
+ * Makes the names of generated classes deterministic, because the JVM includes an address and a counter in them. Also hides
+ * {@linkplain AliasHooks aliases}.
+ */
 public final class Names {
     private static final long NAME = offset(Class.class, "name");
     private static final long METHOD = offset(StackTraceElement.class, "methodName");
     private static final long DECLARING_CLASS = offset(StackTraceElement.class, "declaringClass");
 
-    /** An alias is a name, this text, a number and {@link #ALIAS_END}. */
+    /** An alias consists of the original name, this text, a number and {@link #ALIAS_END}. */
     private static final String ALIAS = "$ariadne#";
 
     private static final char ALIAS_END = '~';
@@ -27,7 +30,7 @@ public final class Names {
         }
     }
 
-    /** Renames such a method to {@code <clinit>} in a new stack trace element, because programs look for that name. */
+    /** Renames a generated initializer method to {@code <clinit>} in a new stack trace element, because programs look for that name. */
     public static void settle(StackTraceElement element) {
         if (element.getMethodName().startsWith(INITIALIZER)) {
             Guest.UNSAFE.putReference(element, METHOD, "<clinit>");
@@ -37,7 +40,7 @@ public final class Names {
         }
     }
 
-    /** Returns the alias of a class in the given process of a loader. */
+    /** Returns the alias of a class for one process. The generation identifies the process among those that have used the loader. */
     public static String alias(String name, int generation) {
         return name + ALIAS + generation + ALIAS_END;
     }

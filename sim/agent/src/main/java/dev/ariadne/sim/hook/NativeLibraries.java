@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.zip.CRC32;
 
-/** Loads the JNI libraries that only compute, and rejects all others. */
+/** Loads JNI libraries that only perform computation, and rejects all other libraries. */
 final class NativeLibraries {
-    /** Parts of the file names of libraries that are known to only compute. */
+    /** Substrings of the file names of libraries that are known to perform only computation. */
     private static final List<String> COMPUTE_ONLY = List.of("zstd-jni", "snappyjava", "lz4-java");
 
-    /** Storage engines whose callers have no fallback and tend to hide the reason why loading failed. */
+    /** Native storage engines. Their callers have no fallback, and tend to hide the reason why loading failed. */
     private static final List<String> NATIVE_STORAGE = List.of("rocksdb", "sqlite", "leveldb", "lmdb", "duckdb");
 
-    /** Native transports, which their callers replace with NIO. Rejecting one needs no warning. */
+    /** Native transports. Their callers fall back to NIO, so rejecting such a library needs no warning. */
     private static final List<String> OPTIONAL_TRANSPORTS = List.of("netty_transport_native_");
 
     private static final MethodHandle LOAD = loadMethod("load0");
@@ -49,7 +49,7 @@ final class NativeLibraries {
         if (!isAllowed(guest, name)) {
             UnsatisfiedLinkError rejection = reject(guest, "java.lang.System.load", name);
             if (library.isFile() && !matches(OPTIONAL_TRANSPORTS, name)) {
-                // Random parts of the name would make one warning per seed.
+                // Random parts of the name are masked, because they would produce a different warning for each seed.
                 guest.warn("native library " + name.replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*")
                         + " was not loaded. If it only computes, allow it with Machine.allowNative.");
             }
@@ -149,7 +149,8 @@ final class NativeLibraries {
     }
 
     private static void loadTemporary(Class<?> from, String file, byte[] content) throws IOException {
-        // The JVM would print a warning about the stack guard on the real console for a file of another format.
+        // For a file that is not in ELF format, the JVM would print a warning about the stack guard on the real
+        // console.
         if (!Arrays.equals(Arrays.copyOf(content, 4), new byte[] {0x7f, 'E', 'L', 'F'})) {
             throw new UnsatisfiedLinkError(file + ": invalid ELF header");
         }

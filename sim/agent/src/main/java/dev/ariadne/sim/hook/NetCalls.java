@@ -10,8 +10,8 @@ import java.nio.channels.AsynchronousChannelGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system calls that the JDK uses for sockets, channels and selectors. Their descriptors never collide with real ones. Only polls, blocking
- * writes, lingering closes and pings wait.
+ * The system calls that the JDK uses for sockets, channels and selectors. Their descriptors never collide with real ones. The only calls that can
+ * block are polls, blocking writes, lingering closes and pings.
  */
 public abstract class NetCalls {
     /** The byte count that means the end of a stream. */
@@ -24,7 +24,7 @@ public abstract class NetCalls {
     @Nullable
     AsynchronousChannelGroup group;
 
-    // Bits of poll and await.
+    // The event bits that poll and await use.
 
     public static final int IN = 1;
     public static final int OUT = 4;
@@ -47,7 +47,7 @@ public abstract class NetCalls {
         UNBLOCK
     }
 
-    /** The bytes of a write, which are copied only as far as they are needed. */
+    /** The data of a write call. Only the bytes that are needed are copied. */
     public interface Source {
         int length();
 
@@ -71,7 +71,7 @@ public abstract class NetCalls {
     /** Starts to connect, and returns whether the connection is already established. */
     public abstract boolean connect(int socket, InetAddress address, int port) throws IOException;
 
-    /** Whether the socket is connected. Throws if that failed. */
+    /** Returns whether the socket is connected. Throws an exception if the connection attempt has failed. */
     public abstract boolean finishConnect(int socket) throws IOException;
 
     /** The descriptor of a new connection, or {@link #UNAVAILABLE}. */
@@ -112,7 +112,8 @@ public abstract class NetCalls {
 
     public abstract void multicastInterface(int socket, int index);
 
-    // Unix domain sockets. The parameter "file" identifies a socket file, whichever path leads to it.
+    // Unix domain sockets. The parameter "file" identifies a socket file, independently of the path that was used to
+    // reach it.
 
     public abstract int unixSocket();
 

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the security manager's checks for the JDK methods whose bodies hooks replace. */
+/** Performs the security manager's checks for those JDK methods whose bodies are replaced by hooks. */
 @SuppressWarnings("removal")
 public final class PermissionChecks {
     private PermissionChecks() {}

@@ -11,8 +11,8 @@ import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The references that one process has created. Each keeps its referent strongly reachable between simulated collections, so the real
- * collector cannot clear it at a time of its own.
+ * The references that one process has created. Between simulated collections, a pin keeps each referent strongly reachable, so the real collector
+ * cannot clear the reference at an unpredictable time.
  *
  * <p>A pin is stored in the field {@code next} of its reference, which the JDK uses only after enqueuing. The pin therefore becomes
  * garbage together with its reference.
@@ -23,7 +23,10 @@ final class Pins {
     private static final long NEXT = UNSAFE.objectFieldOffset(Reference.class, "next");
     private static final int COMPACTION_MIN = 4_096;
 
-    /** Handles of the references in creation order. They are phantom so that they outlast the finalization of a reference's holder. */
+    /**
+     * Handles of the references in creation order. The handles are phantom references, so they stay valid while the object that holds a reference is
+     * finalized.
+     */
     private List<Reference<?>> handles = new ArrayList<>();
 
     private int compactAt = COMPACTION_MIN;
@@ -38,7 +41,7 @@ final class Pins {
         @Nullable
         Object pinned;
 
-        /** During a collection, the queue of the reference, which is detached so that the JVM cannot enqueue the reference. */
+        /** Holds the reference's queue during a collection. The queue is detached so that the JVM cannot enqueue the reference. */
         @Nullable
         ReferenceQueue<?> queue;
 
@@ -91,7 +94,10 @@ final class Pins {
         }
     }
 
-    /** Returns whether a referent may be collected. Class unloading depends on compilation and on caches that all runs share. */
+    /**
+     * Returns whether a referent may be collected. Class unloading is not deterministic, because it depends on compilation and on caches that all
+     * runs share.
+     */
     static boolean isCollectable(Object referent) {
         return !(referent instanceof Class || referent instanceof ClassLoader);
     }

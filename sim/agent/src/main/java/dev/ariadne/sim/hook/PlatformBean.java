@@ -29,7 +29,7 @@ public abstract class PlatformBean extends NotificationBroadcasterSupport implem
         return current != null && current.process() == owner.process() ? current : owner;
     }
 
-    /** Returns a thread of the process after a reading of its clock, so that a loop that waits for time to pass ends. */
+    /** Reads the process's clock and returns one of its threads. Reading the clock advances it, so a loop that waits for time to pass terminates. */
     final Guest afterReading() {
         Guest current = Guest.current();
         if (current != null) {

@@ -21,12 +21,15 @@ public final class ProcessHooks {
         return Objects.requireNonNull(Guest.current(), "no simulated thread");
     }
 
-    /** Fails as for a missing program. */
+    /** Fails in the same way as when the executable does not exist. */
     public static Process start(ProcessBuilder builder) {
         throw Privileged.rethrow(missingProgram(builder.command()));
     }
 
-    /** Replaces the JDK method through which all commands start. Libraries probe with commands and fall back if they are missing. */
+    /**
+     * Replaces the JDK method through which all commands start. Libraries run commands to probe the system, and use a fallback if a command is
+     * missing.
+     */
     public static Process start(
             String[] command,
             @Nullable Map<String, String> environment,

@@ -39,7 +39,10 @@ public interface ProgramLoader {
         return name;
     }
 
-    /** Reports that one of this loader's classes links a call site with a bootstrap method whose result may keep objects of the process. */
+    /**
+     * Reports that one of this loader's classes is linking a call site whose bootstrap method may return a result that retains objects of the
+     * process.
+     */
     default void links(String bootstrapClass) {}
 
     /** Rewrites a class that this loader, or a loader created by its program, is about to define. */

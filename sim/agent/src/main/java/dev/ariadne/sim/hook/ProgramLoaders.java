@@ -66,10 +66,10 @@ public final class ProgramLoaders {
             return;
         }
         HashHooks.settle(loader, loader.getClass().getName());
-        HashHooks.settle(loader.getUnnamedModule(), "unnamed module"); // messages about access show this hash
+        HashHooks.settle(loader.getUnnamedModule(), "unnamed module"); // messages of access errors include this hash
         Registration registration = new Registration(owner);
-        // The JVM locks a loader that is not parallel capable, which the scheduler cannot see. ClassLoader.loadClass
-        // takes the lock instead.
+        // The JVM locks a loader that is not parallel capable, and the scheduler cannot see that lock. Marking the
+        // loader as parallel capable makes ClassLoader.loadClass take the lock instead.
         if (Guest.UNSAFE.getReference(loader, LOCKS) == null) {
             Guest.UNSAFE.putReference(loader, LOCKS, new ConcurrentHashMap<>());
             registration.isSerial = true;
@@ -146,7 +146,7 @@ public final class ProgramLoaders {
         return loader;
     }
 
-    /** Whether a loader is asked for a hook. Every loader must find the hooks, and the program must not see the request. */
+    /** Returns whether the class requested from a loader is a hook. Every loader must find the hooks, and the program must not see the request. */
     public static boolean isHook(ClassLoader loader, @Nullable String className) {
         boolean isOwnLoader = registration(loader) != null && !(loader instanceof ProgramLoader);
         return isOwnLoader ? isHook(className) : isInHooks(className);

@@ -45,7 +45,9 @@ final class RealCollector {
         return sentinel.refersTo(null);
     }
 
-    /** Waits for the real threads of a process that have ended in the simulation, because they are roots until they exit. */
+    /**
+     * Waits until the process's threads that have ended in the simulation have also exited in the JVM. Until then, they are garbage collection roots.
+     */
     static void awaitEndedThreads(Guest caller) {
         for (Thread thread : (Thread[]) Objects.requireNonNull(Reflect.call(ALL_THREADS, null))) {
             Guest guest = Guest.of(thread);

@@ -30,7 +30,7 @@ final class ReferenceOrigin implements Function<Stream<StackWalker.StackFrame>, 
 
     private ReferenceOrigin() {}
 
-    /** The caller must be outside the simulation. */
+    /** Returns whether the program created the reference. The caller must be outside the simulation. */
     static boolean isProgram(Reference<?> reference, @Nullable ReferenceQueue<?> queue) {
         Class<?> type = reference.getClass();
         if (isProgram(type) || (queue != null && ReferenceQueues.isOfProgram(queue))) {

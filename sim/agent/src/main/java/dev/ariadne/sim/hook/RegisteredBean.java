@@ -15,7 +15,7 @@ import javax.management.StandardEmitterMBean;
 import javax.management.StandardMBean;
 import org.jspecify.annotations.Nullable;
 
-/** Represents a platform bean in the MBean server. Introspection is slow, so it waits until the program uses the bean. */
+/** Represents a platform bean in the MBean server. Introspection is slow, so it is deferred until the program uses the bean. */
 final class RegisteredBean extends NotificationBroadcasterSupport implements DynamicMBean {
     private final PlatformBean bean;
     private @Nullable StandardMBean adapter;

@@ -12,7 +12,7 @@ public final class SecurityHooks {
 
     private SecurityHooks() {}
 
-    /** The result is an {@link SSLContext}; rules show hooks only the types of {@code java.*}. */
+    /** The result is an {@link SSLContext}. It is declared as {@code Object} because hook signatures use only types of {@code java.*}. */
     public static Object getDefault() throws NoSuchAlgorithmException {
         Object context = statics().get(KEY);
         if (context != null) {

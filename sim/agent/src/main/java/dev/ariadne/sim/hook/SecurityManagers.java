@@ -75,7 +75,10 @@ public final class SecurityManagers {
         return guest == null ? null : (SecurityManager) guest.statics().get(KEY);
     }
 
-    /** Replaces {@code System.getSecurityManager}. The result is null if a hook has called the JDK for its own purposes. */
+    /**
+     * Replaces {@code System.getSecurityManager}. The result is null if the JDK code that requests the manager was called by a hook and not by the
+     * program.
+     */
     public static @Nullable SecurityManager forCaller() {
         SecurityManager manager = installed();
         if (manager == null) {

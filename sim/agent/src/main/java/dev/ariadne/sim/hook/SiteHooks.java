@@ -51,8 +51,8 @@ public final class SiteHooks {
         }
     }
 
-    // Steps inside the JDK's collections. Only the collection that the program has called counts, because the JDK's own
-    // collections are shared between runs.
+    // Steps inside the JDK's collections. Only a collection that the program has called directly has switch points,
+    // because the JDK's own collections are shared between runs.
 
     public static void enterCollection(@Nullable Object collection, int site) {
         Guest guest = Guest.current();
@@ -84,7 +84,7 @@ public final class SiteHooks {
         }
     }
 
-    @SuppressWarnings("WaitNotInLoop") // the loop is the program's
+    @SuppressWarnings("WaitNotInLoop") // the program provides the loop
     public static void await(Condition condition) throws InterruptedException {
         if (wakesSpuriously()) {
             condition.awaitNanos(1);

@@ -3,14 +3,14 @@ package dev.ariadne.sim.hook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Removes the simulator's frames from stack traces, and frames that depend on how long the JVM has run. */
+/** Removes two kinds of frames from stack traces: the simulator's frames, and frames that depend on how long the JVM has run. */
 public final class StackHooks {
     private static final String SIMULATION = "dev.ariadne.sim.";
 
     /** The simulator's frames that call the program's first method. */
     private static final String BODY = SIMULATION + "machine.Body";
 
-    /** The frames of reflection, which change with the number of calls. */
+    /** The prefix of reflection frames. These frames vary with the number of times that a method has been called. */
     private static final String REFLECTION = "jdk.internal.reflect.";
 
     private StackHooks() {}

@@ -4,8 +4,8 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Initializes a process's copy of the properties that the JDK records at startup, such as {@code user.home} and {@code jdk.serialFilter}.
- * Each overload runs first in a method of {@link System} through which the process can change its properties.
+ * Initializes a process's copy of the properties that the JDK records at startup, such as {@code user.home} and {@code jdk.serialFilter}. Each
+ * overload is called at the start of a {@link System} method that lets the process change its properties.
  */
 public final class StartupProperties {
     private static volatile int slot = -1;

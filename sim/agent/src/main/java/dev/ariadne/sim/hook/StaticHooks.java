@@ -86,7 +86,10 @@ public final class StaticHooks {
                 && Level.INFO.getResourceBundleName().equals(level.getResourceBundleName());
     }
 
-    /** Returns the process's value of a per-process field, written {@code java/net/URL.factory}, or else the real value. */
+    /**
+     * Returns the current process's value of a per-process field, which is written as {@code java/net/URL.factory}. If there is no such value,
+     * returns the real one.
+     */
     public static @Nullable Object read(@Nullable Object real, String field) {
         int slot = StaticGroup.slot(field);
         return slot < 0 ? real : get(real, slot);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * no destination or no data.
  */
 public final class StreamBuffers {
-    /** The fields in which the JDK's streams, writers and encoders keep the next link of their chain. */
+    /** The names of the fields in which the JDK's streams, writers and encoders store the object that they write to. */
     private static final List<String> NEXT = List.of("se", "out", "ch", "val$ch");
 
     private static final int CHAIN_MAX = 16;

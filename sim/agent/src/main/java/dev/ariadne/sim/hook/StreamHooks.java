@@ -281,7 +281,7 @@ public final class StreamHooks {
         return handle(descriptor(file));
     }
 
-    /** Returns null for a subclass in a program, because its overrides must run. They end in {@link SuperFileHooks}. */
+    /** Returns null for a subclass in a program, because its overrides must run. Their {@code super} calls reach {@link SuperFileHooks}. */
     private static @Nullable FileHandle directHandle(RandomAccessFile file) {
         return ProgramLoaders.isProgram(file.getClass()) ? null : handleOf(file);
     }

@@ -4,7 +4,7 @@ import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 
-/** Replaces non-virtual calls of the native methods of {@link RandomAccessFile}, which subclasses make. */
+/** Replaces the {@code super} calls that subclasses of {@link RandomAccessFile} make to its native methods. */
 public final class SuperFileHooks {
     private static final MethodHandle POINTER = real("getFilePointer", MethodType.methodType(long.class));
     private static final MethodHandle LENGTH = real("length", MethodType.methodType(long.class));

@@ -8,8 +8,8 @@ import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links pattern switches that have enum constants as labels. The JDK's call sites remember the constants, which are new objects in every
- * process. These call sites compare names instead.
+ * Links pattern switches that have enum constants as labels. The JDK's call sites cache the constants, but every process has new constant objects.
+ * The call sites of this class compare names instead.
  */
 public final class SwitchHooks {
     private SwitchHooks() {}

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the real threads that a test starts outside its machines, such as those of a pool created in {@code @BeforeEach}. When a machine
  * unparks such a thread, the machine adopts it, and the thread is simulated from then on.
  *
- * <p>This class uses no locks of {@code java.util.concurrent}, because those call it.
+ * <p>This class uses no locks of {@code java.util.concurrent}, because those locks call this class.
  */
 public final class TestThreads {
     /** How long a thread may stay busy before the simulation proceeds without it. */
@@ -72,8 +72,8 @@ public final class TestThreads {
     }
 
     /**
-     * Called before a real thread is unparked. Returns whether the current thread's process must adopt that thread, which then waits for its
-     * guest.
+     * Called before a real thread is unparked. Returns whether the current thread's process must adopt that thread. If so, that thread waits until
+     * its guest has been attached.
      */
     public static boolean claim(Thread thread) {
         Entry entry = find(thread);
@@ -89,7 +89,7 @@ public final class TestThreads {
         }
     }
 
-    /** Returns whether a process adopts the thread, which therefore has its own stack and needs no continuation. */
+    /** Returns whether a process is adopting the thread. Such a thread already has its own stack and needs no continuation. */
     public static boolean isClaimed(Thread thread) {
         Entry entry = find(thread);
         return entry != null && entry.isClaimed;

@@ -43,7 +43,7 @@ public final class ThreadGroupHooks {
         return group;
     }
 
-    /** Keeps threads and groups that a static initializer of the JDK creates out of the process that happens to trigger it. */
+    /** Prevents threads and groups that a JDK static initializer creates from joining the process that happens to trigger the initializer. */
     public static @Nullable ThreadGroup groupOf(@Nullable ThreadGroup group, Thread thread) {
         Guest guest = Guest.of(thread);
         return guest != null && guest.isOutside() && thread == Thread.currentThread() ? JVM_ROOT : group;

@@ -106,7 +106,7 @@ public final class ThreadHooks {
         return guest != null && !guest.uncaught(thrown);
     }
 
-    /** Whether a simulation has created a thread, so that the lower bits of its ID are its number in its process. */
+    /** Returns whether a thread was created in a simulation. If so, the lower bits of its ID are its number within its process. */
     public static boolean isNumbered(Thread thread) {
         return Guest.UNSAFE.getLong(thread, ID) >>> 62 != 0;
     }
@@ -259,7 +259,7 @@ public final class ThreadHooks {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // the program's own choice
+    @SuppressWarnings("ThreadPriorityCheck") // the program itself calls yield
     public static void yieldNow() {
         Guest guest = Guest.current();
         if (guest == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Hooks that only observe the program. They do nothing unless the current thread is a {@link Listener}. */
 public final class TraceHooks {
-    /** A {@link Guest} that wants to know about its thread's locks and buffers. */
+    /** A {@link Guest} that is notified about its thread's locks and buffers. */
     public interface Listener {
         /** Is called when the thread has acquired or released an exclusive lock of {@code java.util.concurrent}. */
         void lockChanged(AbstractOwnableSynchronizer lock, boolean isHeld);

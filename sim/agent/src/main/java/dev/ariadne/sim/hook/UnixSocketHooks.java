@@ -37,7 +37,10 @@ public final class UnixSocketHooks {
         }
     }
 
-    /** Creates an address on the machine's file system, which the JDK would reject because it is not its own. */
+    /**
+     * Creates an address for a path on the machine's file system. The JDK would reject such a path, because it is not on the JDK's default file
+     * system.
+     */
     public static UnixDomainSocketAddress address(Path path) throws Throwable {
         if (!path.getFileSystem().equals(FileSystems.getDefault())) {
             throw new IllegalArgumentException("The path is not on the default file system: " + path);
