@@ -18,7 +18,9 @@ final class EveryDiskCall implements Strategy {
     private static final int CALLS_MAX = 5_000;
     private static final long DOWN_NANOS = 100_000_000;
 
-    /** Positions in a call, in thousandths: before it has any effect, halfway, and before the program acts on its result. */
+    /**
+     * The crash positions within a call, in thousandths: before the call has any effect, halfway through, and before the program acts on its result.
+     */
     private static final int[] POSITIONS = {0, 500, 1_000};
 
     private final ArrayDeque<Long> seeds;

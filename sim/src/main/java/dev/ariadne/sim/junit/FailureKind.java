@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.opentest4j.MultipleFailuresError;
 
 /**
- * Identifies the failures that probably have the same cause. A named check is identified by its name, and an assertion or exception by its
- * source line. Messages do not count, because their values differ from seed to seed.
+ * Identifies the failures that probably have the same cause. A named check is identified by its name, and an assertion or exception by its source
+ * line. Messages are ignored, because their values differ from seed to seed.
  *
  * @param title what failed, such as "Assertion failed"
  * @param place the frame of the user's code, or an empty string if the title alone identifies the kind
@@ -82,7 +82,7 @@ record FailureKind(String title, String place) {
                 && Frames.isOfAriadne(stack[0]);
     }
 
-    /** Returns whether one of Ariadne's own checks failed, and not one that the test states with {@code always}. */
+    /** Returns whether the failed check is one of Ariadne's own, as opposed to one that the test declares with {@code always}. */
     private static boolean isOfSimulator(SeedFailure failure) {
         return isNamed(failure)
                 && !failure.where().getStackTrace()[0].getClassName().equals(Checks.class.getName());
@@ -92,7 +92,7 @@ record FailureKind(String title, String place) {
         return Frames.firstOfUser(origin(thrown));
     }
 
-    /** Returns the innermost cause that passed through the user's code. For grouped assertions, that is the first one that failed. */
+    /** Returns the innermost cause whose stack trace contains the user's code. For grouped assertions, this is the first assertion that failed. */
     private static Throwable origin(Throwable thrown) {
         Throwable origin = thrown;
         Throwable next = thrown;

@@ -116,7 +116,7 @@ final class FailureReport {
         return this;
     }
 
-    /** Returns the failure for JUnit, and writes a file that also has the complete message and stack. */
+    /** Returns the failure for JUnit. Also writes the report to a file, together with the complete message and stack trace. */
     SimFailure save(OutputFolder folder, String stem) {
         String name = stem + ".txt";
         String detail = failure.violation().detail();

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of {@code -Dsim.faults}, which replays a shrunk failure without a plan file. It lists faults of a seed by their numbers, and
- * {@code 5@2} stands for fault 5 at the time of fault 2.
+ * The value of {@code -Dsim.faults}, which replays a shrunk failure without a plan file. It lists the numbers of the seed's faults to keep. The entry
+ * {@code 5@2} means fault 5, moved to the start time of fault 2.
  */
 final class FaultSelection {
     private static final String NONE = "none";

@@ -36,10 +36,10 @@ final class FaultShrinker {
                 (plan, trial) -> isSameFailure(plan, trial, failed),
                 new TimeLimit(limit)::isOver,
                 (plan, trial) -> best.smallest = trial);
-        // Knobs stay as they are, since a missing knob is only generated again.
+        // Knobs are not shrunk, because the run would just generate a missing knob again.
         shrinker.shrinkFaults(start);
         if (best.smallest.equals(failed) && start.faults().size() > 1) {
-            shrinker.fails(start); // as a plan, the run tells the analysis of causes that its faults matter
+            shrinker.fails(start); // a given plan tells the cause analysis that its faults matter
         }
         return new Shrunk(best.smallest, shrinker.isMinimal());
     }
@@ -51,7 +51,7 @@ final class FaultShrinker {
 
     private static boolean isSameFailure(Plan plan, RunResult trial, RunResult failed) {
         Sim sim = trial.sim();
-        // A test that injects its own plan and reports it with Sim.planned ignores the given one.
+        // A test that injects its own plan and reports it with Sim.planned ignores the plan that it is given.
         return sim != null
                 && Objects.equals(trial.kind(), failed.kind())
                 && plan.faults().containsAll(sim.plan().faults());

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** Prints the simulated time and the busiest threads of each seed that takes long. It samples the runs and has no effect on them. */
+/** Prints the simulated time and the busiest threads of each long-running seed. It only samples the runs and has no effect on them. */
 final class LongSeeds {
     private static final long INTERVAL_NANOS = 20_000_000_000L;
     private static final int THREADS_SHOWN = 3;
@@ -72,7 +72,7 @@ final class LongSeeds {
         private final long begun = clock.getAsLong();
         private long printed = begun;
 
-        /** How often each thread had the turn at a sample since the last line. */
+        /** For each thread, the number of samples in which it was running since the last line was printed. */
         private final Map<String, Integer> turns = new HashMap<>();
 
         private int samples;

@@ -27,7 +27,7 @@ final class NestedJupiter {
     private static final String IS_NESTED = "sim.nested";
     private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
 
-    /** The outer execution has evaluated the conditions, and enforces timeouts in real time. */
+    /** The outer execution has already evaluated JUnit's execution conditions, and it enforces timeouts in real time. */
     private static final Map<String, String> OVERRIDES = Map.ofEntries(
             Map.entry(IS_NESTED, "true"),
             Map.entry("junit.jupiter.conditions.deactivate", "*"),

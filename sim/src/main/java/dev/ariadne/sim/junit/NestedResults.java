@@ -102,7 +102,7 @@ final class NestedResults implements TestExecutionListener {
     }
 
     /**
-     * Returns nodes that end as those of the test factory did.
+     * Returns dynamic nodes that report the same results as the nodes of the test factory did.
      *
      * @param report converts an exception into the one to be reported
      */

@@ -147,7 +147,7 @@ final class Nondeterminism {
         return line == null ? "(the run ends)" : Abbreviation.middle(line.text().replaceAll(" {2,}", "  "), WIDTH);
     }
 
-    /** Returns the user's frames at which the runs differ, once if they are the same in both runs. */
+    /** Returns the user's frames at which the runs differ. Frames that are the same in both runs are listed only once. */
     private static List<String> frames(Divergence divergence) {
         List<String> one = frames(divergence.first());
         List<String> other = frames(divergence.second());

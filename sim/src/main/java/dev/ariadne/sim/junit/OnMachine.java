@@ -29,8 +29,8 @@ public @interface OnMachine {
     long simulatedSecondsMax() default 3_600;
 
     /**
-     * Seconds of real time after which a run fails as a hang. Time in which other programs had the processors does not count. A longer
-     * {@code @Timeout} raises this limit.
+     * Seconds of real time after which a run fails as a hang. Time spent waiting for a processor does not count. A longer {@code @Timeout} raises
+     * this limit.
      */
     long hangSeconds() default 60;
 }

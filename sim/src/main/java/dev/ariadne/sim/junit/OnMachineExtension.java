@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs a test on a machine instead of JUnit's own call of it. */
+/** Replaces JUnit's own invocation of a test with a run on a machine. */
 final class OnMachineExtension extends Placeholder {
     @Override
     public void interceptTestMethod(

@@ -40,7 +40,7 @@ record Options(ExtensionContext context) {
         return isTrue("sim.keepGoing", get("sim.keepGoing").orElse("false"), "true or false");
     }
 
-    /** Returns whether the search is guided, given what the test declares. */
+    /** Returns whether the search is guided. The argument is the test's own setting, which an option can override. */
     boolean isGuided(boolean isDeclared) {
         boolean byDefault = isDeclared || get("sim.corpus").isPresent();
         return isTrue("sim.guided", get("sim.guided").orElse(String.valueOf(byDefault)), "true or false");

@@ -17,11 +17,12 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Removes the callbacks of other extensions from the outer execution of a test, because the run calls them. JUnit has no API for this, so this
- * class edits the engine's extension registry by reflection. If that is not possible, the callbacks also run on the outer, unused instance.
+ * Removes the callbacks of other extensions from the outer execution of a test, because each run calls those callbacks itself. JUnit has no API for
+ * this, so this class edits the engine's extension registry by reflection. If that is not possible, the callbacks also run on the outer, unused
+ * instance.
  */
 final class OuterRegistry {
-    /** Extension interfaces that select and report tests, which remains the job of the outer execution. */
+    /** The extension interfaces that select and report tests. Those tasks remain with the outer execution. */
     private static final Set<String> OUTER_ROLES = Set.of(
             "ExecutionCondition",
             "TestWatcher",
@@ -68,7 +69,9 @@ final class OuterRegistry {
         }
     }
 
-    /** Returns an extension that has only the outer roles of the given one, or null if it has none. */
+    /**
+     * Returns an extension that implements only those interfaces of the given extension that are in {@link #OUTER_ROLES}, or null if there are none.
+     */
     private static @Nullable Object reduce(Object extension) {
         Class<?> type = extension.getClass();
         if (extension instanceof Placeholder
@@ -106,7 +109,7 @@ final class OuterRegistry {
         return field;
     }
 
-    /** Supplies null or zero to the calls that the outer execution skips. */
+    /** Supplies null or zero as the arguments of calls that the outer execution skips. */
     private static final class UnusedArguments implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

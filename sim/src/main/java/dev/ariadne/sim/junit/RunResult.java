@@ -56,7 +56,7 @@ record RunResult(
         return new RunResult(sim.seed(), given, trace, sim, failure);
     }
 
-    /** Returns the failed assumption that an exception stands for, or null if the exception is a failure. */
+    /** Returns the failed assumption that an exception represents, or null if the exception is a real failure. */
     static @Nullable TestAbortedException assumption(@Nullable Throwable thrown) {
         if (thrown instanceof TestAbortedException aborted) {
             return aborted;

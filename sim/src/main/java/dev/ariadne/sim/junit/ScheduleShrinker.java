@@ -13,14 +13,14 @@ import java.util.Set;
 
 /** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, and shrinks that plan. */
 final class ScheduleShrinker {
-    /** Causes that describe how a race ends, and not an alternative to it. */
+    /** The kinds of causes that can be a consequence of a race, and therefore do not rule a race out. */
     private static final Set<Cause.Kind> SYMPTOMS =
             Set.of(Cause.Kind.DEADLOCK, Cause.Kind.THREAD_DEATH, Cause.Kind.PROCESS_DEATH);
 
     private ScheduleShrinker() {}
 
     /**
-     * Returns nothing if the failure has another explanation, or needs no switch.
+     * Shrinks the schedule. Returns an empty result if the failure has another explanation or needs no thread switch.
      *
      * @param traced a failing run whose faults have been shrunk
      */
@@ -44,8 +44,8 @@ final class ScheduleShrinker {
     }
 
     /**
-     * Any change of the schedule also changes where a fault hits. The switches of a failure that a fault explains would therefore appear to be
-     * needed, although they are irrelevant.
+     * Any change of the schedule also changes where a fault hits. If a fault explains the failure, its thread switches would therefore appear to be
+     * necessary even though they are irrelevant.
      */
     private static boolean mayBeRace(Sim sim, List<Cause> causes) {
         boolean hasFaults = !sim.plan().faults().isEmpty();

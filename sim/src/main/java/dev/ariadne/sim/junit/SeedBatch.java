@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
-/** Runs all seeds of a test. The batch's own entry reports the first kind of failure, and each further kind has another entry. */
+/** Runs all seeds of a test. The batch's own JUnit entry reports the first kind of failure, and each further kind gets a separate entry. */
 final class SeedBatch {
     private static final int SEEDS_NAMED = 10;
 
@@ -37,7 +37,7 @@ final class SeedBatch {
     private final @Nullable Corpus corpus;
     private final boolean mustReachAll;
 
-    /** Names the shard at the beginning of the entry's name; empty if the seeds are not sharded. */
+    /** The prefix of the entry's name that identifies the shard. It is empty if the seeds are not sharded. */
     private final String shardPrefix;
 
     private @Nullable Outcome outcome;
@@ -97,7 +97,7 @@ final class SeedBatch {
                 this::check);
     }
 
-    /** Returns an entry for each kind of failure but the first. Runs the batch if JUnit did not select its entry. */
+    /** Returns an entry for each kind of failure except the first. Runs the batch first if JUnit did not select the batch's own entry. */
     synchronized Stream<TestEntry> furtherFailures() {
         if (outcome == null && (isStarted || seeds.isEmpty())) {
             return Stream.empty(); // the batch was interrupted or rejected
@@ -125,7 +125,8 @@ final class SeedBatch {
             return run(new Guidance(seeds, regressions, corpus));
         }
         RunResult warmUp = runner.warmUp(seeds.get(0), null);
-        // If the warm-up passed, its seed runs last. Comparing those two runs then checks determinism without a third.
+        // If the warm-up run passed, its seed runs last in the batch. Comparing those two runs then checks determinism
+        // without a third run.
         boolean isDeferred = warmUp != null && warmUp.failure() == null;
         List<Long> order = new ArrayList<>(seeds);
         Collections.rotate(order, isDeferred ? -1 : 0);
@@ -222,7 +223,10 @@ final class SeedBatch {
         return diagnosis.ofBatch(group.first(), List.of(FailureReport.field("Seeds", text)));
     }
 
-    /** Returns how often ordinary seeds fail in the group's way, if any did. Regression seeds are not a random sample, and do not count. */
+    /**
+     * Returns the rate at which ordinary seeds fail with the group's kind of failure, or an empty result if none did. Regression seeds are excluded,
+     * because they are not a random sample.
+     */
     private Optional<FailureRate> rate(BatchResults.Group group, Outcome done) {
         Predicate<Long> isRandom = seed -> !regressionSeeds.contains(seed);
         long failed = group.seeds().stream().filter(isRandom).count();

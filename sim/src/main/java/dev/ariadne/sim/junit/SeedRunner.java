@@ -70,8 +70,8 @@ final class SeedRunner {
     }
 
     /**
-     * Performs an extra run if the test uses machines and has not run yet, and returns it. The JDK initializes some classes once for the whole
-     * JVM, so the first run can differ from all later ones.
+     * If the test uses machines and has not run yet, performs an extra run and returns its result. The JDK initializes some classes once for the
+     * whole JVM, so the first run can differ from all later ones.
      */
     @Nullable
     RunResult warmUp(long seed, @Nullable Plan plan) {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Skips static {@code @BeforeAll} and {@code @AfterAll} methods in runs that share their classes with JUnit, which calls those methods once.
- * This class is not for users. It is public only because JUnit loads it as a service.
+ * Skips static {@code @BeforeAll} and {@code @AfterAll} methods in runs that share their classes with JUnit, because JUnit already calls those
+ * methods once. This class is not for users. It is public only because JUnit loads it as a service.
  */
 @Internal
 public final class SharedClassLifecycle implements InvocationInterceptor {

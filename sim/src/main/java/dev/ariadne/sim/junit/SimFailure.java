@@ -22,7 +22,7 @@ final class SimFailure extends AssertionError {
         }
     }
 
-    /** Returns whether the message already says everything that the exception says. */
+    /** Returns whether this failure's message already contains all the information in the exception. */
     private static boolean isInMessage(Throwable where) {
         return where instanceof AssertionError || where.getClass().getName().startsWith("dev.ariadne.sim.");
     }
@@ -54,7 +54,7 @@ final class SimFailure extends AssertionError {
                 .forEach(to::addSuppressed);
     }
 
-    /** Prints like the exception that it stands for. */
+    /** A copy of an exception that prints in the same way as the original. */
     private static final class Copy extends Exception {
         private static final long serialVersionUID = 1;
 

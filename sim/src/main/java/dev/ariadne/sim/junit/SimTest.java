@@ -41,12 +41,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *       shrinking off. A replay is shrunk only if this property is set.
  *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
  *   <li>{@code -Dsim.guided} or {@code -Dsim.guided=false} replaces {@link #guided}.
- *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and keeps the plans that reached something in this folder for later batches.
- *   <li>{@code -Dsim.inevitable} adds to a failure when it became inevitable. This costs up to 160 runs, or the given number.
+ *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and uses this folder to keep plans for later batches. It keeps the plans that reached
+ *       a check, a log statement or a code site.
+ *   <li>{@code -Dsim.inevitable} estimates when a failure became inevitable, and adds that to the report. This costs up to 160 runs, or the given
+ *       number.
  *   <li>{@code -Dsim.threads=2} limits the number of concurrent runs.
  * </ul>
  *
- * <p>If the build tool does not forward system properties, as Gradle does not, use environment variables such as {@code SIM_SEED=17}.
+ * <p>Some build tools, such as Gradle, do not forward system properties. With those, use environment variables such as {@code SIM_SEED=17}.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -82,24 +84,24 @@ public @interface SimTest {
     boolean interleaveFields() default false;
 
     /**
-     * Whether up to half of the runs continue an earlier run from the moment at which it reached something rare: a {@code sometimes} check,
-     * a log statement or a code site. This finds bugs that need several unlikely steps. {@link #seeds} is then the number of runs.
+     * Whether to use guided search. Up to half of the runs then continue an earlier run from the point at which it reached a rare {@code sometimes}
+     * check, log statement or code site. This finds bugs that need several unlikely steps. With guided search, {@link #seeds} is the number of runs.
      */
     boolean guided() default false;
 
     /**
-     * Whether to replace the generated faults with an exhaustive crash test. Each seed runs without faults, and then again with one kill or
-     * power loss before, inside or at the end of each disk call that a server made while faults were allowed. That is up to six runs for each
-     * call, so keep the workload short and {@link #seeds} small.
+     * Whether to replace the generated faults with an exhaustive crash test. Each seed first runs without faults. It is then repeated for each disk
+     * call that a server made while faults were allowed, with one kill or power loss before, during or at the end of that call. This takes up to six
+     * runs for each call, so keep the workload short and {@link #seeds} small.
      */
     boolean crashAtEveryDiskCall() default false;
 
-    /** The number of events after which a run fails as one that never ends. */
+    /** The maximum number of events. A run that exceeds it is treated as endless and fails. */
     long eventsMax() default 10_000_000;
 
-    /** The number of simulated seconds after which a run fails as one that never ends. */
+    /** The maximum number of simulated seconds. A run that exceeds it is treated as endless and fails. */
     long simulatedSecondsMax() default 3_600;
 
-    /** Seconds of real time after which a run fails as a hang. Time in which other programs had the processors does not count. */
+    /** Seconds of real time after which a run fails as a hang. Time spent waiting for a processor does not count. */
     long hangSeconds() default 60;
 }

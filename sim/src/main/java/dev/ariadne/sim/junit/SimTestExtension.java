@@ -90,7 +90,7 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
             invocation.skip();
             runAsOne(context);
         } else {
-            invocation.proceed(); // to the TestEntry
+            invocation.proceed(); // leaves the call to the TestEntry
         }
     }
 

@@ -37,7 +37,7 @@ final class SimTestRun implements Simulation {
 
     private volatile boolean hasAddedMachine;
 
-    /** An error in the test's declaration, which no seed can avoid. */
+    /** An error in the test's declaration, which would make every seed fail. */
     private volatile @Nullable RuntimeException rejection;
 
     SimTestRun(ExtensionContext context, boolean interleavesFields) {
@@ -66,8 +66,8 @@ final class SimTestRun implements Simulation {
     }
 
     /**
-     * Isolates all later runs if a run has added a machine although the test's class files did not show that, for example through a helper in
-     * a jar. Returns whether the runs so far must be discarded for this reason.
+     * Gives all later runs their own classes if a run has unexpectedly added a machine. This happens when the test's class files do not refer to
+     * machines, for example because a helper in a jar adds them. Returns whether the runs so far must be discarded for this reason.
      */
     boolean isolateIfNeeded() {
         boolean isNeeded = needsIsolation();

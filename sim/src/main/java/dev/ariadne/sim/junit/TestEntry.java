@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * One result that JUnit shows. JUnit's own call of the test method is skipped: the body calls the method once for each
- * run, with a new {@link Sim} and a new instance.
+ * One result that JUnit shows. JUnit's own call of the test method is skipped. Instead, the body calls the method once for each run, with a new
+ * {@link Sim} and a new test instance.
  */
 record TestEntry(String name, Executable body) implements TestTemplateInvocationContext, InvocationInterceptor {
     @Override

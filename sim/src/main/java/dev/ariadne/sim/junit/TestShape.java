@@ -24,7 +24,7 @@ final class TestShape {
 
     private TestShape() {}
 
-    /** Returns whether {@link DirectCall} covers everything that happens for each run of a test. */
+    /** Returns whether a test uses only the per-run JUnit features that {@link DirectCall} supports. */
     static boolean isPlain(Class<?> type, Method test) {
         return List.of(test.getParameterTypes()).equals(List.of(Sim.class))
                 && !hasExtension(test)

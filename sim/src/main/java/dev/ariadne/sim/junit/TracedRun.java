@@ -24,7 +24,7 @@ import java.util.function.Function;
 /**
  * A run whose trace, plan, page, logs and attachments have been written to the test's folder.
  *
- * @param stem the name with which its files begin
+ * @param stem the common prefix of the run's file names
  * @param logs the names of the log files
  */
 record TracedRun(
@@ -51,8 +51,8 @@ record TracedRun(
             logs.add(name);
         });
         Sim sim = result.sim();
-        // The faults of a given plan were selected, usually by shrinking. A report and its replay therefore rank the
-        // causes alike.
+        // The faults of a given plan were selected, usually by shrinking, so all of them count as suspects. A report
+        // and its replay therefore rank the causes in the same way.
         List<Cause> causes =
                 sim == null || result.failure() == null ? List.of() : Causes.of(chronicle, result.given() != null);
         TracedRun traced = new TracedRun(result, chronicle, causes, folder, stem, logs);

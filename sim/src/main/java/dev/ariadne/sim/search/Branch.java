@@ -23,7 +23,7 @@ import java.util.TreeMap;
 public record Branch(Plan given, long generatesFrom, SiteAims aims) {
     private static final String KNOB = "generate-faults-from";
 
-    /** Later than any fault, but not a replay. */
+    /** A time that is later than any fault, but differs from the value that marks a replay. */
     private static final long NO_FAULTS = Long.MAX_VALUE - 1;
 
     /** Creates a run without faults at code sites. */
@@ -53,14 +53,14 @@ public record Branch(Plan given, long generatesFrom, SiteAims aims) {
         return new Branch(plan, time);
     }
 
-    /** Returns a plan for this run, for when the run cannot supply its own because it hangs. */
+    /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
     public Plan asPlan() {
         TreeMap<String, String> knobs = new TreeMap<>(given.knobs());
         knobs.put(KNOB, Long.toString(generatesFrom));
         return isReplay() ? given : given.withKnobs(knobs);
     }
 
-    /** Returns a run that is the same as that of a plan before the reseed, and has other random choices and other faults afterwards. */
+    /** Returns a run that follows the parent plan up to the reseed, and has different random choices and faults afterwards. */
     public static Branch of(Plan parent, Reseed reseed) {
         checkArgument(reseed.at() > 0, "a branch must begin after time zero");
         List<Reseed> reseeds = new ArrayList<>(parent.reseeds());
@@ -83,7 +83,10 @@ public record Branch(Plan given, long generatesFrom, SiteAims aims) {
         return isFresh() && aims.isEmpty();
     }
 
-    /** Returns whether the run has today's default settings. A saved plan that lacks a setting has the one from before it was introduced. */
+    /**
+     * Returns whether the run uses the current default settings. If a saved plan lacks a setting, its run behaves as runs did before that setting was
+     * introduced.
+     */
     public boolean picksSettings() {
         return isFresh() || generatesFrom == NO_FAULTS;
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * copying the folders of several shards into one merges them.
  */
 public record Corpus(Path folder) {
-    /** Returns all plans in the order of their names, and none if the folder does not exist. */
+    /** Returns all plans in the order of their names. The list is empty if the folder does not exist. */
     public List<Plan> read() throws IOException {
         if (Files.notExists(folder)) {
             return List.of();
@@ -45,9 +45,9 @@ public record Corpus(Path folder) {
     }
 
     /**
-     * Saves plans, and deletes those that they replace. A file that this class did not name is never deleted.
+     * Saves plans, and deletes those that they replace. Only files whose names this class generated are deleted.
      *
-     * @param replaced the plans that have run again and passed; those that are not kept reach nothing that the others do not
+     * @param replaced the saved plans that have run again and passed. Those that are not in {@code kept} reach no additional signal.
      */
     void update(Collection<Plan> kept, Collection<Plan> replaced) throws IOException {
         Files.createDirectories(folder);
@@ -55,7 +55,7 @@ public record Corpus(Path folder) {
         for (Plan plan : kept) {
             Path file = fileOf(plan);
             if (Files.notExists(file)) {
-                // Shards can share the folder, so no reader may see half a file.
+                // Shards can share the folder, so a reader must never see a partly written file.
                 Path unfinished = folder.resolve(
                         file.getFileName() + "." + ProcessHandle.current().pid());
                 Files.writeString(unfinished, PlanText.write(plan));

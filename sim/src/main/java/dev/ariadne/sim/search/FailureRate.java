@@ -4,7 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Locale;
 
-/** The number of ordinary seeds that failed in one way, out of those that ran. */
+/** The number of ordinary seeds that had one kind of failure, and the number of seeds that ran. */
 public record FailureRate(long failed, long seeds) {
     private static final double MISS_CHANCE = 0.01;
 
@@ -13,8 +13,8 @@ public record FailureRate(long failed, long seeds) {
     }
 
     /**
-     * Returns the number of new seeds among which an unfixed bug fails at least once, with a probability of 99%. The true rate may be lower
-     * than the observed one, so this averages over the posterior of the rate, for a uniform prior (Laplace's rule of succession).
+     * Returns how many new seeds must run so that an unfixed bug fails at least once with a probability of 99%. The true failure rate may be lower
+     * than the observed one, so the calculation averages over the posterior of the rate, assuming a uniform prior (Laplace's rule of succession).
      */
     public long seedsToConfirmFix() {
         long passing = 0;

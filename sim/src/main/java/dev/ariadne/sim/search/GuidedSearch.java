@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the runs of a batch from what earlier runs have reached. It keeps the plans that reached each {@linkplain Signals signal}, and
- * continues them with other random choices from the signal that has had the fewest visits. A bug that needs several rare steps then costs
- * about the sum of their costs, instead of the product.
+ * Chooses the runs of a batch based on what earlier runs have reached. The search keeps the plans that reached each {@linkplain Signals signal}. It
+ * picks the signal with the fewest visits, and continues one of its plans from that point with different random choices. The cost of finding a bug
+ * that needs several rare steps is then about the sum of the costs of those steps, instead of their product.
  *
  * <p>The runs of one generation depend only on the results of earlier generations, which the caller must report in order. The search is
  * therefore the same for any number of threads.
@@ -27,10 +27,10 @@ public final class GuidedSearch {
     private static final int GENERATION_MIN = 8;
     private static final int GENERATION_MAX = 256;
 
-    /** A generation adds at most one run for this number of earlier runs, so that discoveries are used soon. */
+    /** The size of a generation is the number of earlier runs divided by this number, within fixed bounds, so that new discoveries are used soon. */
     private static final int GROWTH = 8;
 
-    /** Several plans are kept for a signal, because the settings or the earlier faults of one may rule the bug out. */
+    /** Several plans are kept for a signal, because the settings or the earlier faults of any single plan may make the bug impossible. */
     private static final int STARTS_MAX = 4;
 
     /** Signals that a run reaches within one such interval probably lie on one path, and share their visits. */
@@ -39,8 +39,8 @@ public final class GuidedSearch {
     /**
      * A plan, and the time at which its run reached a signal.
      *
-     * @param run numbers the runs
-     * @param path the targets that the run reached at about that time, including that of the signal
+     * @param run the sequence number of the run
+     * @param path the targets that the run reached at about that time, including the signal's own target
      */
     private record Start(int run, Plan plan, long time, List<Target> path) {}
 
@@ -51,7 +51,7 @@ public final class GuidedSearch {
         /** The start with the earliest time, which is saved for later batches. */
         Start earliest;
 
-        /** The runs that have reached the signal by themselves, or have continued from it. */
+        /** The number of runs that have reached the signal by themselves or have continued from it. */
         long visits;
 
         Target(Start first) {
@@ -73,7 +73,7 @@ public final class GuidedSearch {
     private int replayed;
 
     /**
-     * @param seeds the search performs this number of runs, and takes these seeds in order for the runs that continue no plan
+     * @param seeds the seeds for the runs that do not continue a plan, in order. The size of the list is the total number of runs.
      * @param required the number of seeds that must run first
      * @param saved the corpus of earlier batches. Its plans run again, because the code may have changed, but use at most half of the runs.
      */
@@ -166,7 +166,7 @@ public final class GuidedSearch {
         });
     }
 
-    /** Saves plans that together reach every signal, in place of the saved plans that have passed again. */
+    /** Saves a set of plans that together reach every signal. They replace the previously saved plans that have run again and passed. */
     public void saveTo(Corpus corpus) throws IOException {
         Map<Integer, Plan> kept = new TreeMap<>();
         targets.values().forEach(target -> kept.put(target.earliest.run(), target.earliest.plan()));

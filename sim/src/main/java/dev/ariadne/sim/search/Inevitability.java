@@ -11,14 +11,14 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Estimates when a failure became inevitable, by continuing the failing run from several moments with other random choices and faults.
+ * Estimates when a failure became inevitable. It continues the failing run from several points in time, with different random choices and faults.
  *
  * @param runs the number of continuations from each moment
  * @param moments in order of time; the first is the start of the run
  * @param failedAt the time of the failure
  */
 public record Inevitability(int runs, List<Moment> moments, long failedAt) {
-    /** The least number of runs that gives a plot. */
+    /** The minimum number of runs that is needed for a plot. */
     public static final int RUNS_MIN = 12;
 
     private static final int MOMENTS = 16;
@@ -36,7 +36,7 @@ public record Inevitability(int runs, List<Moment> moments, long failedAt) {
      * Samples the start of the run, and then repeatedly divides the interval in which the share of failures rises most.
      *
      * @param runsMax the total number of runs
-     * @param failures performs runs, and returns how many fail as the plan does
+     * @param failures performs runs, and returns how many of them fail in the same way as the plan
      */
     public static Inevitability of(Plan plan, long failedAt, int runsMax, ToIntFunction<List<Branch>> failures) {
         checkArgument(runsMax >= RUNS_MIN, "the analysis needs at least %s runs, but got %s", RUNS_MIN, runsMax);
@@ -72,7 +72,10 @@ public record Inevitability(int runs, List<Moment> moments, long failedAt) {
         return best;
     }
 
-    /** Prefers the instants just before and after a fault to the middle, since the share often jumps there. */
+    /**
+     * Chooses a time in an interval. It prefers the instants just before and after a fault to the midpoint, because the failure rate often jumps
+     * there.
+     */
     private static long between(Plan plan, long from, long until) {
         List<Long> edges = plan.faults().stream()
                 .flatMap(fault -> List.of(fault.at(), fault.at() + 1).stream())
@@ -81,7 +84,7 @@ public record Inevitability(int runs, List<Moment> moments, long failedAt) {
         return edges.isEmpty() ? from + (until - from) / 2 : edges.get(edges.size() / 2);
     }
 
-    /** Returns the index of the first moment from which all continuations failed, as did those from all later moments. */
+    /** Returns the index of the first moment such that all continuations failed, both from that moment and from every later one. */
     public int firstCertain() {
         int first = moments.size();
         while (first > 0 && moments.get(first - 1).failed() == runs) {

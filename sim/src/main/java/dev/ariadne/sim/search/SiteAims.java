@@ -21,18 +21,18 @@ import java.util.regex.Pattern;
  * that run most often, whereas recovery and elections take a few milliseconds of a run.
  */
 public final class SiteAims {
-    /** Knows no site, and never learns one. */
+    /** An instance that has no sites and never learns any. */
     static final SiteAims NONE = new SiteAims();
 
     private static final Pattern SYNCS = Pattern.compile("force|sync");
     private static final Pattern WRITES =
             Pattern.compile("(write|flush|close|transfer|truncate|setLength|copy|print|append|put).*");
 
-    /** Methods that change no file. A crash at one of them is much like a crash at the next change. */
+    /** Matches methods that do not change a file. A crash at such a method has much the same effect as a crash at the next change. */
     private static final Pattern QUERIES = Pattern.compile(
             "(read|get|is|can|list|exists|notExists|length|lastModified|size|available|skip|load|position|seek|lines|walk|toRealPath).*");
 
-    /** A fault that waited in vain counts as this fraction of a try, so that sites which are no longer reached do not get all faults. */
+    /** A fault whose site was never reached counts as this fraction of a try, so that sites which are no longer reached do not attract all faults. */
     private static final double MISS = 0.25;
 
     /** A fault waits for one of the next 2^n passes, for a random n below this number.  */
@@ -44,7 +44,7 @@ public final class SiteAims {
     private final Set<IoSite> sites =
             new TreeSet<>(Comparator.comparing(IoSite::name).thenComparing(IoSite::machine));
 
-    /** By the {@linkplain Fault.AtSite#signal signal} of a kind of fault at a site. */
+    /** The number of tries for each combination of fault kind and site, keyed by its {@linkplain Fault.AtSite#signal signal}. */
     private final Map<String, Double> tries = new LinkedHashMap<>();
 
     /** Returns a copy that later runs do not change. */
@@ -55,7 +55,7 @@ public final class SiteAims {
         return copy;
     }
 
-    /** Receives a finished run, whose faults from the given time on were new. */
+    /** Learns from a finished run. The run's faults from the given time on were newly generated. */
     void learn(Plan played, long from, Signals signals) {
         signals.ioSites().stream()
                 .filter(site ->
@@ -111,7 +111,8 @@ public final class SiteAims {
         for (IoSite site : sites) {
             if (suits.test(site)) {
                 Fault.AtSite aimed = new Fault.AtSite(site.machine(), site.name(), nth, fault);
-                // Sites whose tries differ by less than a factor of two share the faults of a generation.
+                // The random factor spreads the faults of a generation over all sites whose numbers of tries differ by
+                // less than a factor of two.
                 double score = (1 + tries.getOrDefault(aimed.signal(), 0.0)) * (1 + draws.nextDouble());
                 if (score < least) {
                     least = score;

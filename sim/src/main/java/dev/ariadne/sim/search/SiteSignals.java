@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Adds the code sites that a run has passed to its signals. */
 public final class SiteSignals {
-    /** A disk site has a variant for each chain of callers, but only during this number of passes. */
+    /** A disk site has a separate variant for each chain of callers, but only for this many initial passes. */
     private static final int PASSES_WITH_CALLERS = 100;
 
     private SiteSignals() {}

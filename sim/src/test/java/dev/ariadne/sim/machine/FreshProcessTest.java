@@ -49,7 +49,7 @@ class FreshProcessTest {
 
     @Test
     void the_host_and_a_process_do_not_see_each_others_settings() {
-        run("random", Map.of()); // installs the agent, so that the host's write below is a rewritten one
+        run("random", Map.of()); // installs the agent, so that the host's write below is intercepted
         DriverManager.setLoginTimeout(3);
         try {
             assertThat(run("settings", Map.of())).contains("login timeout: 0");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import programs.BeanCases;
 import programs.GarbageCases;
 
-/** Checks that the real collector and the real JVM do not show on a machine. */
+/** Checks that programs on a machine cannot observe the real garbage collector or the real JVM. */
 class HeapAndBeansTest {
     @Test
     void garbage_is_collected_at_points_that_only_the_program_determines() {

@@ -32,7 +32,8 @@ public class LoaderCollectionTest {
 
     @Test
     void loaders_that_cannot_be_reused_are_collected() throws Exception {
-        // With a parent of its own, the program gets no classes that another test has used and may still refer to.
+        // Because the program has its own parent loader, it gets no classes that another test has used and may still
+        // refer to.
         try (URLClassLoader programs = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
             assertCollected(runTwice(programs, "generate"));
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** The condition of {@code runUntil} runs on whichever thread has just yielded, and neither the test nor the program can tell. */
+/** The condition of {@code runUntil} runs on whichever thread has just yielded. Checks that neither the test nor the program can detect this. */
 class RunUntilTest {
     private static final Duration LIMIT = Duration.ofSeconds(1);
 

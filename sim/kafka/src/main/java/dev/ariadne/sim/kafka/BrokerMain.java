@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The main class of a broker's machine. It runs Kafka's own main class, and meanwhile creates the declared topics. Creating them in the broker's
- * process saves a machine that would load Kafka's classes again.
+ * process avoids an extra machine, which would have to load Kafka's classes again.
  */
 final class BrokerMain {
     static final String KAFKA_MAIN = "kafka.Kafka";

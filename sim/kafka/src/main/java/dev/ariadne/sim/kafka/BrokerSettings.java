@@ -52,7 +52,8 @@ final class BrokerSettings {
         String replicas = Integer.toString(replicas());
         String majority = Integer.toString(replicas() / 2 + 1);
         defaults.put("log.dirs", "/var/lib/kafka");
-        // Otherwise a power loss on all replicas loses acknowledged records, and the service under test is blamed.
+        // Otherwise a power loss on all replicas would lose acknowledged records, which would look like a bug in the
+        // service under test.
         defaults.put("log.flush.interval.messages", "1");
         // Until the first election, the controllers ask each other for a leader without any delay.
         defaults.put("controller.quorum.election.timeout.ms", "100");

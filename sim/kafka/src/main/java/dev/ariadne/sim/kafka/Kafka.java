@@ -40,7 +40,8 @@ public final class Kafka {
         settings = new BrokerSettings(hosts);
         brokers = hosts.stream()
                 .map(host -> sim.server(host, BrokerMain.class, settings.bootstrapServers())
-                        // A setup step is made durable before the broker starts, which Kafka's tool does not ensure.
+                        // Kafka's tool does not ensure that its files are durable, but the simulator makes a setup step
+                        // durable before the broker starts.
                         .setup(storageTool, "format", "-t", CLUSTER_ID, "-c", BrokerSettings.FILE)
                         // A broker opens this port only after the controller has unfenced it.
                         .readyOnPort(BrokerSettings.PORT))

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** A topic that a test has declared. It reaches the first broker as a properties file with the topic's name. */
+/** A topic that a test has declared. It is passed to the first broker as a properties file that is named after the topic. */
 record Topic(String name, int partitions, Map<String, String> settings) {
     private static final String PARTITIONS = "@partitions";
 

@@ -41,7 +41,7 @@ public final class Bridge<S extends RealServer> {
     /** Wakes the relay of the machine's current process; null before that process has attached itself, and after it has ended. */
     private @Nullable Runnable wakeRelay;
 
-    /** The process whose relay attached itself last. A process that has just been started has not yet replaced its predecessor's server. */
+    /** The incarnation whose relay attached itself most recently. A process that has just started still has the real server of its predecessor. */
     private int attachedIncarnation;
 
     /** The server's monotonic clock minus the machine's. The machine's clock has an arbitrary origin. */
@@ -158,7 +158,10 @@ public final class Bridge<S extends RealServer> {
         });
     }
 
-    /** Gives the server to the relay of a new process. The server of a crashed process has had no call since the crash, and ends now. */
+    /**
+     * Attaches the relay of a new process to the server. If the previous process crashed, its real server has received no call since then and is
+     * killed now.
+     */
     void attach(Runnable wake) throws IOException {
         killIfServing();
         wakeRelay = wake;

@@ -48,7 +48,8 @@ public final class ClientConnection {
     }
 
     /**
-     * Queues data for the client, and adds it to the hash of the run. Two runs whose server responds differently therefore diverge here.
+     * Queues data for the client, and adds it to the hash of the run. If the server responds differently in two runs, their hashes therefore diverge
+     * at this point.
      *
      * @param text describes the data and its request in the trace; it is called only if the trace needs it
      */
@@ -60,7 +61,7 @@ public final class ClientConnection {
         }
     }
 
-    /** Makes the machine detect a client that has vanished. It must be called during {@link RealServer#accept}. */
+    /** Enables TCP keepalive, so that the machine detects a client that has vanished. This method must be called during {@link RealServer#accept}. */
     public void keepAlive(KeepAlive options) {
         keepAlive = options;
     }
@@ -77,7 +78,7 @@ public final class ClientConnection {
         return !isClosed;
     }
 
-    /** Closes the connection after the queued data. */
+    /** Closes the connection after the queued data has been sent. */
     public void close() {
         isClosed = true;
     }

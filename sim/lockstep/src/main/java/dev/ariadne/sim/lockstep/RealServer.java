@@ -20,7 +20,7 @@ public interface RealServer extends Closeable {
         void hangUp() throws IOException;
     }
 
-    /** Starts the server, at first and after each {@link #stop} or {@link #kill}. */
+    /** Starts the server. This is called for the first start and after each {@link #stop} or {@link #kill}. */
     void start() throws IOException;
 
     /** Ends the server because its machine has crashed. The sessions receive no further call. */

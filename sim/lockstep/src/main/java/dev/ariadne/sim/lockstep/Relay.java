@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The program of a {@link Bridge}'s machine. It copies bytes between simulated sockets and the real server. */
 final class Relay {
-    /** Separates a request from its response, so that a fault can fall between a commit and its acknowledgement. */
+    /** The delay between a request and its response. It allows a fault to occur between a commit and its acknowledgement. */
     private static final long SERVICE_NANOS = 100_000;
 
     private static final int BACKLOG = 512;
@@ -71,7 +71,7 @@ final class Relay {
         stopped.countDown();
     }
 
-    /** The test cannot call a simulated selector, but it can unpark a simulated thread that does. */
+    /** The test's thread cannot wake a simulated selector directly. It can, however, unpark a simulated thread that then wakes the selector. */
     private Guest startWaker() {
         Thread waker = new Thread(
                 () -> {

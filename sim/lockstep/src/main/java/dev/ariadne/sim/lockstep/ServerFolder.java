@@ -37,7 +37,7 @@ public final class ServerFolder implements Closeable {
 
     private static final AtomicInteger count = new AtomicInteger();
 
-    /** The folders of this JVM, by their parents. Holding a keeper keeps its input open. */
+    /** The root folders of this JVM, keyed by their parent folders. The reference to each keeper process keeps that process's input open. */
     private static final Map<Path, Root> roots = new HashMap<>();
 
     private record Root(Path path, Path keeperProgram, Process keeper) {}
@@ -51,7 +51,7 @@ public final class ServerFolder implements Closeable {
         this.path = path;
     }
 
-    /** Creates an empty folder, in memory if possible. All paths of a JVM have the same length. */
+    /** Creates an empty folder, in memory if possible. All folders that one JVM creates have paths of the same length. */
     public static ServerFolder create() throws IOException {
         Root root = root(parent());
         Path path = Files.createDirectory(root.path.resolve("%07x".formatted(count.incrementAndGet())));

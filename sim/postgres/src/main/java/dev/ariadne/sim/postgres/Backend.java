@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.function.IntConsumer;
 
-/** One backend process, which runs only during {@link #takeTurn}. {@code gate.c} is the other half of the protocol. */
+/** One backend process, which runs only during {@link #takeTurn}. {@code gate.c} implements the backend's side of the turn protocol. */
 final class Backend {
     static final int SIGINT = 2;
     static final int SIGTERM = 15;
@@ -22,7 +22,7 @@ final class Backend {
 
     /** The user of a backend. */
     interface Owner {
-        /** Receives the output of a turn. It must not cause turns. */
+        /** Receives the output of a turn. This method must not start another turn. */
         void output(byte[] data) throws IOException;
 
         /** Is called when a statement begins to wait, with PostgreSQL's name of the event. */
@@ -78,7 +78,7 @@ final class Backend {
         isDue = true;
     }
 
-    /** Notes that another backend has sent this one a signal. */
+    /** Records that another backend has sent a signal to this backend. */
     void wake() {
         isDue = true;
     }
@@ -96,7 +96,7 @@ final class Backend {
         return deadline;
     }
 
-    /** Returns PostgreSQL's name for what the backend waits for, such as "ClientRead" or "transactionid". */
+    /** Returns PostgreSQL's name for the event that the backend is waiting for, such as "ClientRead" or "transactionid". */
     String waitEvent() {
         return waitEvent;
     }

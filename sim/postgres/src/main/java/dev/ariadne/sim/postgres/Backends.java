@@ -40,7 +40,7 @@ final class Backends {
         return running.get(pid);
     }
 
-    /** Gives turns until every backend waits. */
+    /** Runs the backends in turns until all of them are waiting. */
     void settle() throws IOException {
         while (true) {
             running.values().removeIf(Backend::hasExited);
@@ -67,7 +67,10 @@ final class Backends {
         return first;
     }
 
-    /** Runs the timers that are due, in the order of their deadlines. The first of two deadlocked backends to time out is the victim. */
+    /**
+     * Runs the timers that are due, in the order of their deadlines. When two backends are deadlocked, PostgreSQL aborts the one whose timer expires
+     * first.
+     */
     void runTimers() throws IOException {
         for (long next = deadline(); next <= clock.get().monotonicMicros(); next = deadline()) {
             for (Backend backend : running.values()) {

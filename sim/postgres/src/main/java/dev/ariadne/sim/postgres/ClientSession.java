@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Serves one simulated connection. It does the postmaster's part of the protocol, and then passes all bytes to and from a backend. */
+/** Serves one simulated connection. It handles the postmaster's part of the protocol, and then relays all bytes between the client and a backend. */
 final class ClientSession implements RealServer.Session, Backend.Owner, Conversation.Listener {
     private static final byte[] NO_ENCRYPTION = {'N'};
     private static final Set<String> FALSE = Set.of("false", "off", "no", "0");
@@ -22,7 +22,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
     private final MessageStream requests = new MessageStream(true);
     private final Conversation conversation;
 
-    /** The statements and events that the output in progress reports. */
+    /** The statements and events that are reported by the output that is currently being processed. */
     private final List<Object> reported = new ArrayList<>();
 
     private @Nullable Backend backend;

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Follows both directions of a connection, matches responses with statements, and finds the ends of transactions. It changes no data. */
+/** Observes both directions of a connection, matches responses with statements, and detects the ends of transactions. It changes no data. */
 final class Conversation {
-    /** Receives what the messages mean. */
+    /** Receives the statements, results and other events that are decoded from the messages. */
     interface Listener {
         default void sent(Statement statement) {}
 
@@ -44,7 +44,7 @@ final class Conversation {
         }
     }
 
-    /** A request without a response yet. The type is that of its message: Query, Execute, Describe or Sync. */
+    /** A request that has no response yet. Its type is the type of its message: Query, Execute, Describe or Sync. */
     private record Request(
             char type, Portal portal, @Nullable Statement statement) {}
 
@@ -85,7 +85,7 @@ final class Conversation {
         return cancelKey;
     }
 
-    /** Follows a message of the client. Returns the SQL text that it introduces, or null. */
+    /** Processes a message from the client. Returns the SQL text that the message introduces, or null. */
     @Nullable
     String request(Message message) {
         try {
@@ -161,7 +161,7 @@ final class Conversation {
         listener.sent(statement);
     }
 
-    /** Follows the server's next bytes. */
+    /** Processes the next bytes from the server. */
     void response(byte[] data, int length) {
         responses.add(data, length);
         while (encryptionRequests > 0 && responses.skipByte()) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a crash between a commit and the message to another server that normally follows it.
+ * Finds dual-write failures, in which a crash happens after a commit but before the message that normally follows it is sent to another server.
  *
  * <p>The analysis does not know the other server's protocol. It learns from the run which kinds of transactions are followed by a request, and
  * how large that request is. Smaller requests, such as handshakes, do not count as the message.
@@ -35,7 +35,7 @@ final class DualWrites implements CauseFinder {
     private record FollowUp(Activity request, long delayNanos) {}
 
     /**
-     * The requests to one server that have followed one kind of transaction.
+     * The requests to one server that were sent after transactions of one kind.
      *
      * @param typical the follow-up of median size
      */
@@ -77,7 +77,8 @@ final class DualWrites implements CauseFinder {
                         loss(transaction, habit, crashes, requests, chronicle).ifPresent(losses::add));
             }
         }
-        // A request may run several transactions before it sends its message, which then belongs to the last one.
+        // The program may run several transactions for one request before it sends the message. The message then
+        // belongs to the last transaction.
         return losses.stream()
                 .min(Comparator.comparingLong(loss -> loss.habit.typical.delayNanos))
                 .map(loss -> explain(chronicle, loss, BASE_SCORE + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)))

@@ -17,7 +17,7 @@ final class History {
 
     private final boolean isOn;
 
-    /** Numbers the statements in the order of their completion, which simulated time does not always tell. */
+    /** Numbers the statements in the order of their completion, because several statements can complete at the same simulated time. */
     private final Map<Statement, Integer> order = new HashMap<>();
 
     private final List<Ended> ended = new ArrayList<>();
@@ -64,7 +64,8 @@ final class History {
             for (Statement statement : next.statements) {
                 Activity send = sends.get(statement);
                 Origin origin = send == null ? Origin.NONE : send.origin();
-                // A line with several callers is often a helper that runs every statement, and says little by itself.
+                // A line with several callers is often in a helper method that runs every statement, so the line alone
+                // is not informative.
                 boolean isShared = callers.getOrDefault(origin.line(), Set.of()).size() > 1;
                 String line = origin.line() + (isShared ? caller(origin) : "");
                 steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), send, line));

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Prepares the clusters from which runs start, once in a JVM. Each run needs a fresh copy of a whole cluster, because transaction IDs and
- * OIDs are visible to clients and are shared by all databases of a cluster.
+ * Prepares the database clusters from which runs start. Each is prepared only once per JVM. Every run needs a fresh copy of a whole cluster, because
+ * transaction IDs and OIDs are visible to clients and are shared by all databases of a cluster.
  */
 final class Images {
     private static final Schema.Recipe EMPTY = new Schema.Scripts(List.of());
@@ -59,7 +59,7 @@ final class Images {
     private static Cluster prepare(Installation installation, Schema.Recipe recipe) throws IOException {
         if (recipe.equals(EMPTY)) {
             Cluster cluster = Cluster.initialize(installation);
-            // Each database adds 300 files to the copy of every run, so only "app" and "template1" remain.
+            // Each database adds 300 files that must be copied for every run, so only "app" and "template1" are kept.
             runScripts(
                     cluster,
                     "template1",

@@ -56,7 +56,7 @@ record Installation(Path bin, int majorVersion) {
                         + " must name the folder that contains the programs postgres and initdb."));
     }
 
-    /** A computer with only the client library has a {@code pg_config} without a server, and Debian's server package has it the other way round. */
+    /** A computer with only the client library has {@code pg_config} but no server. Debian's server package has a server but no {@code pg_config}. */
     private static Path defaultBin() throws IOException {
         List<Path> candidates = new ArrayList<>();
         Path config = NativeCode.findProgram("pg_config").orElse(null);

@@ -98,8 +98,8 @@ final class LostCommits implements CauseFinder {
     }
 
     /**
-     * Returns a later transaction that repeats the writes, or null. A retry can generate new IDs and timestamps, so it is enough that it shares
-     * a value that no other transaction of this kind has.
+     * Returns a later transaction that repeats the writes, or null. A retry can generate new IDs and timestamps. A transaction therefore counts as a
+     * retry if it shares one value with the lost transaction that no other transaction of this kind has.
      */
     private static @Nullable Transaction retryOf(Transaction lost, List<Transaction> writers) {
         List<String> shape = shape(lost);

@@ -19,7 +19,7 @@ final class LostUpdates implements CauseFinder {
     /** A lost update needs no fault and is almost never intended, so it is strong evidence by itself. */
     private static final int SCORE = 70;
 
-    /** The read of a lost update is among this many statements before its write. */
+    /** The read of a lost update is searched for among this many statements before the write. */
     private static final int DISTANCE_MAX = 2_000;
 
     private record Access(Transaction transaction, Step step, RowAccess rows) {}
@@ -107,7 +107,8 @@ final class LostUpdates implements CauseFinder {
         Map<String, String> key = write.rows.key();
         Statement statement = other.step.statement();
         if (other.rows.isUpdate()) {
-            // A write with a further condition, such as a version, has checked the row itself.
+            // A write with an additional condition, such as a version check, has itself verified that the row is
+            // unchanged.
             return other.rows.key().entrySet().containsAll(key.entrySet());
         }
         return (!statement.rows.isEmpty() && other.rows.key().entrySet().containsAll(key.entrySet()))

@@ -59,7 +59,7 @@ final class Message {
         return type == STARTUP && (body.getInt(0) == SSL_REQUEST || body.getInt(0) == GSS_REQUEST);
     }
 
-    /** Continues reading at the start of the body. */
+    /** Resets the read position to the start of the body. */
     Message fromStart() {
         body.rewind();
         return this;

@@ -92,8 +92,8 @@ public final class Postgres {
     }
 
     /**
-     * Runs SQL as a superuser, and returns the rows as text, with null for NULL. The query bypasses the network and takes no simulated time. It
-     * works even while the machine is down, and then sees what a restart recovers.
+     * Runs SQL as a superuser, and returns the rows as text, with null for NULL. The query bypasses the network and takes no simulated time. It works
+     * even while the machine is down, in which case it sees the data that a restart would recover.
      *
      * @throws IllegalStateException if the query fails or would wait for a lock
      */

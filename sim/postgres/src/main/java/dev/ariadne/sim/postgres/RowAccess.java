@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a SELECT or an UPDATE accesses, as far as its text shows them. This covers what ORMs generate and what people usually write:
- * conditions of the form {@code column = value}, joined by AND.
+ * The rows that a SELECT or an UPDATE accesses, as far as they can be determined from its SQL text. This covers what ORMs generate and what people
+ * usually write: conditions of the form {@code column = value}, joined by AND.
  *
  * @param key the columns that the WHERE clause compares with values
  * @param assigned the columns that an UPDATE sets

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * preparation is deterministic, so it can use {@code now()} and {@code random()}.
  */
 public final class Schema {
-    /** The instructions. Equal recipes share one prepared cluster. */
+    /** The instructions for preparing a database. Equal recipes share one prepared cluster. */
     sealed interface Recipe {}
 
     record Scripts(List<String> texts) implements Recipe {}

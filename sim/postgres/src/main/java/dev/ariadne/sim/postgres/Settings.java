@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The configuration parameters of one server. */
 final class Settings {
-    /** These values keep the server private, and keep processes other than the backends from doing visible work. */
+    /** These values prevent outside access to the server, and prevent processes other than the backends from doing work that clients can observe. */
     private static final Map<String, String> FIXED = table("""
             listen_addresses=
             unix_socket_directories=..
@@ -69,8 +69,8 @@ final class Settings {
     }
 
     /**
-     * Returns the options for the simulated connections, because PostgreSQL ignores them on a Unix socket. Returns null for Linux's default of
-     * two hours, which a run does not reach.
+     * Returns the TCP keepalive options to apply to the simulated connections, because PostgreSQL ignores them on a Unix socket. Returns null for
+     * Linux's default of two hours, which no run reaches.
      */
     @Nullable
     KeepAlive keepAlive() {

@@ -67,7 +67,7 @@ final class Statement {
         }
     }
 
-    /** Returns whether the statement is known to have changed rows. The writes of a function that a query calls are not visible here. */
+    /** Returns whether the statement is known to have changed rows. Writes made by a function that the statement calls are not detected. */
     boolean hasWritten() {
         return hasWritten;
     }
@@ -125,7 +125,7 @@ final class Statement {
         return new Statement(sql, List.of(), 0, 0).task();
     }
 
-    /** Puts a text on one line, and omits its middle if it is long. The end of a statement has the conditions. */
+    /** Puts a text on one line, and omits its middle if it is long. The end is kept because it contains the conditions of a statement. */
     static String clip(String text, int length) {
         String shortened = text.length() <= length
                 ? text

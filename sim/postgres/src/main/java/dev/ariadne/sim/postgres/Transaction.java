@@ -31,7 +31,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
      * @param line the source line, or an empty string
      */
     record Step(Statement statement, int order, @Nullable Activity send, String line) {
-        /** Returns " at" and the source line, or nothing if that is unknown. */
+        /** Returns " at" followed by the source line, or an empty string if the line is unknown. */
         String at() {
             return line().isEmpty() ? "" : " at " + line();
         }
@@ -54,7 +54,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
         return machine + (last().thread().isEmpty() ? "" : ", thread \"" + last().thread() + "\"");
     }
 
-    /** Returns the steps of a short transaction without its plain BEGIN, or else the key steps and the commit. */
+    /** For a short transaction, returns all steps except a plain BEGIN. For a longer one, returns the key steps and the commit. */
     List<Step> shown(Predicate<Step> isKey) {
         return steps.size() <= STEPS_SHOWN_MAX
                 ? steps.stream()
@@ -83,7 +83,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
                 + (waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");
     }
 
-    /** Returns the client's writes of the steps, in order. */
+    /** Returns the socket writes with which the client sent the steps, in order. */
     static List<Activity> sends(List<Step> left, List<Step> right) {
         return Stream.concat(left.stream(), right.stream())
                 .map(Step::send)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Recognizes requests that would leave the simulation. {@code gate.c} also catches processes, connections and signals where they occur. */
+/** Recognizes requests that would leave the simulation. {@code gate.c} also intercepts new processes, connections and signals inside the server. */
 final class Unsupported {
     private static final Set<String> FILE_FUNCTIONS = Set.of(
             "pg_read_file",

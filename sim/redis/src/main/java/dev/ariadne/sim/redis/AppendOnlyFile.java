@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The real file in which the server logs each write before it replies. Truncating the file before a restart decides which writes survive. The
- * file exists even without persistence, because it tells a traced run what scripts did and which keys expired, without a query that would
- * change the run.
+ * The real file in which the server logs each write before it replies. Truncating the file before a restart decides which writes survive. The file
+ * exists even if persistence is off. A traced run reads it to learn what scripts did and which keys expired, because a query would change the run.
  */
 final class AppendOnlyFile {
     static final String FOLDER = "appendonlydir";
@@ -25,7 +24,7 @@ final class AppendOnlyFile {
     private long syncedAtMicros;
     private long readBytes;
 
-    /** The disk's counts at the last start. */
+    /** The disk's counters at the time when the server last started. */
     private int powerLosses;
 
     private int wipes;
@@ -42,7 +41,7 @@ final class AppendOnlyFile {
         return disk.powerLosses() != powerLosses || disk.wipes() != wipes;
     }
 
-    /** Removes the writes that have not survived the end of the last process, and returns whether there were any. */
+    /** Removes the writes that were lost when the last process ended, and returns whether there were any. */
     boolean discardLostWrites() throws IOException {
         long size = size();
         long kept = size;

@@ -46,7 +46,7 @@ final class Conversation {
         }
     }
 
-    /** Returns the command that a message replies to, or null for a message that the server sent by itself. */
+    /** Returns the command that a message replies to, or null for an unsolicited message from the server. */
     @Nullable
     Command received(Reply reply) {
         Command oldest = unanswered.peek();

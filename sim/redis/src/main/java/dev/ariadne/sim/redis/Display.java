@@ -2,7 +2,7 @@ package dev.ariadne.sim.redis;
 
 import java.util.HexFormat;
 
-/** Formats keys and values for one line of a trace. The strings have one character for each byte. */
+/** Formats keys and values for one line of a trace. In the input strings, each character represents one byte. */
 final class Display {
     private static final int CHARS_SHOWN = 60;
 

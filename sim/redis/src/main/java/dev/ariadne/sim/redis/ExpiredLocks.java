@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a lock key that expired, or was lost in a restart, while its holder still relied on it, so that another machine could acquire the lock. */
+/**
+ * Explains a failure in which a second machine acquired a lock while the first holder still relied on it. This happens when the lock key expires or
+ * is lost in a restart.
+ */
 final class ExpiredLocks implements CauseFinder {
     /** Bounds the work for a long run. The latest expiries are examined. */
     private static final int EXAMINED_MAX = 200;
@@ -56,7 +59,7 @@ final class ExpiredLocks implements CauseFinder {
         List<Event> ofHolder = events.stream()
                 .filter(event -> event.subject() == first.machine() && event.time() >= first.time())
                 .toList();
-        // A lock is meant to expire after its holder has ended.
+        // It is correct for a lock to expire after its holder's process has ended.
         long holderEnd = ofHolder.stream()
                 .filter(event -> event.kind().equals("crash") || event.kind().equals("halt"))
                 .mapToLong(Event::time)
@@ -122,7 +125,7 @@ final class ExpiredLocks implements CauseFinder {
                 || (first.name().equals(second.name()) && first.word(1).equals(second.word(1)));
     }
 
-    /** Returns the pause of a machine that includes a time and that ended by a resumption, or null. */
+    /** Returns the machine's pause that includes the given time, or null. Only pauses after which the process resumed are considered. */
     private static @Nullable Pause pauseAt(long time, List<Event> events, int machine) {
         long start = -1;
         for (Event event : events) {
@@ -156,7 +159,7 @@ final class ExpiredLocks implements CauseFinder {
                 : effect.description();
     }
 
-    /** The steps of one finding, which it shows in the order of their times. */
+    /** The steps of one finding, which are shown in chronological order. */
     private static final class Evidence {
         private record Step(long time, @Nullable Activity activity, String text) {}
 

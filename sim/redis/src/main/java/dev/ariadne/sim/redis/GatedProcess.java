@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * of this class. Each method returns when the server is idle and all of its output has been read.
  */
 final class GatedProcess implements Closeable {
-    /** The server's clock starts above zero, which stands for "never" in some of its fields. */
+    /** The server's clock starts above zero, because zero means "never" in some of the server's fields. */
     private static final long MONOTONIC_ORIGIN_MICROS = 1_000_000_000;
 
-    /** Less output than this cannot have filled a socket's buffer, so the server has no more to write. */
+    /** Output shorter than this cannot have filled a socket's buffer, so the server has nothing more to write. */
     private static final int FULL_BUFFER_BYTES_MIN = 512;
 
     private final Bridge<?> bridge;

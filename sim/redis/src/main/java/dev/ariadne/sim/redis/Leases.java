@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the keys that have a time to live during a traced run. It reads the writes that the server logged, in which each expiry is an
- * absolute time, a script appears as its effects, and a command that had no effect is missing.
+ * Tracks the keys that have a time to live during a traced run. It reads the writes that the server has logged. In that log, each expiry is an
+ * absolute time, a script appears as its effects, and commands that had no effect are omitted.
  */
 final class Leases {
     /**
@@ -25,7 +25,7 @@ final class Leases {
         }
     }
 
-    /** One life of a key with a time to live. The machine that first set that time is its holder. */
+    /** The lifetime of one key that has a time to live. The holder is the machine that first set the time to live. */
     static final class Lease {
         final String key;
         final @Nullable Request acquisition;
@@ -43,7 +43,7 @@ final class Leases {
         @Nullable
         Lease successor;
 
-        /** The holder's first command with the key after the expiry. */
+        /** The holder's first command that used the key after the key had expired. */
         @Nullable
         Request lateRequest;
 
@@ -153,7 +153,7 @@ final class Leases {
         lease.expiresAt = now + 1_000 * (1_000 * (lease.expiresAtEpochMillis + 1) - epochMicros);
     }
 
-    /** Returns whether the key was another machine's and had not expired. */
+    /** Returns whether the deleted key belonged to another machine and had not expired. */
     private boolean delete(List<String> key, @Nullable Request cause, long epochMicros) {
         Lease lease = live.remove(key);
         if (lease == null) {

@@ -81,7 +81,7 @@ public final class Redis {
     }
 
     /**
-     * Executes a command directly, to prepare or check data. The call takes no simulated time and works whatever faults are in force.
+     * Executes a command directly, to prepare or check data. The call takes no simulated time and works regardless of active faults.
      *
      * @return null, a {@code Long}, a {@code String}, or a {@code List} of such values
      * @throws IllegalArgumentException if the server replies with an error, or if the command would wait or subscribe

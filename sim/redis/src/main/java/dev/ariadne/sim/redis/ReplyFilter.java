@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Removes what describes the real computer, such as memory use, from the replies to INFO, CLIENT INFO and CLIENT LIST. */
+/** Removes information about the real computer, such as memory use, from the replies to INFO, CLIENT INFO and CLIENT LIST. */
 final class ReplyFilter {
     /** Lists the fields of INFO to keep, because each version of the server adds others. */
     private static final Pattern KEPT =
@@ -18,12 +18,12 @@ final class ReplyFilter {
                     + "|role|connected_slaves|master_replid2?|master_failover_state|cluster_enabled"
                     + "|cmdstat_.*|errorstat_.*|db\\d+");
 
-    /** The byte counts of a client. Its output includes the fields of INFO that were removed. */
+    /** Matches the byte counts of a client. They are filtered too, because the output count includes the INFO fields that were removed. */
     private static final Pattern CLIENT_SIZES = Pattern.compile(" (tot-mem|tot-net-out|rbs|rbp|obl|oll|omem)=\\d+");
 
     private ReplyFilter() {}
 
-    /** @param command null for a message that the server sent by itself */
+    /** @param command null for an unsolicited message from the server */
     static Reply apply(@Nullable Command command, Reply reply) {
         if (command == null || !RespBuffer.isBulk(reply.type()) || reply.isError()) {
             return reply;

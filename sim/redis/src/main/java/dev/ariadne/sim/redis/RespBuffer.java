@@ -54,7 +54,10 @@ final class RespBuffer {
         return new Command(take(messageEnd), words);
     }
 
-    /** Quotes are only removed, because the words serve to recognize and show the command. The server parses the original bytes. */
+    /**
+     * Parses an inline command. Quotes are simply removed, because the words are used only to recognize and display the command. The server parses
+     * the original bytes.
+     */
     private @Nullable Command nextInlineCommand() {
         for (int at = start; at < end; at++) {
             if (data[at] == '\n') {

@@ -45,13 +45,13 @@ final class Settings {
                     "it runs code that the simulation does not control"),
             new Rule("rename-command", "the simulation must recognize commands by their names"));
 
-    /** The values with which a forbidden directive only turns its feature off. */
+    /** For each forbidden directive, the values that are still allowed because they turn its feature off. */
     private static final Map<String, List<String>> OFF =
             Map.of("save", List.of("", "\"\""), "maxmemory", List.of("0"), "activedefrag", List.of("no"));
 
     private final Map<String, String> directives = new LinkedHashMap<>();
 
-    /** Returns why a directive cannot have a value, if it cannot. */
+    /** Returns the reason why a directive cannot have the given value, or an empty result if the value is allowed. */
     static Optional<String> objection(String name, String value) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         if (OFF.getOrDefault(lowerCase, List.of()).contains(value)) {
@@ -99,7 +99,7 @@ final class Settings {
         };
     }
 
-    /** Returns {@code tcp-keepalive}, at most Linux's limit. The server has already rejected an invalid value. */
+    /** Returns {@code tcp-keepalive}, capped at Linux's limit. The server has already rejected an invalid value. */
     int keepAliveSeconds() {
         String seconds = directives
                 .getOrDefault("tcp-keepalive", "300")
