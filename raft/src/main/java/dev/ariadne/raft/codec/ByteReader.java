@@ -54,7 +54,7 @@ public final class ByteReader {
         return (long) LONG.get(array, advance(Long.BYTES, what));
     }
 
-    /** Reads a 64-bit number that must not be negative, such as a term, an index or a size. */
+    /** Reads a 64-bit number, such as a term, an index or a size, and rejects it if it is negative. */
     public long natural(String what) throws CodecException {
         long value = int64(what);
         check(value >= 0, what, value, Long.BYTES);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the records that both messages and files contain. The decoder validates its input, so a decoded
+ * Encodes and decodes the records that appear in both messages and files. The decoder validates its input, so a decoded
  * record always passes the checks in its constructor.
  */
 @Internal
@@ -86,7 +86,7 @@ public final class RecordCodec {
                 : new Entry(id, Bytes.EMPTY, readConfChange(in, type));
     }
 
-    /** Writes a membership change preceded by its type, as in entries and proposals. */
+    /** Writes the type of a membership change and then the change itself. Entries and proposals both use this form. */
     public static void write(ByteWriter out, ConfChange change) {
         if (change instanceof ConfChange.V1 v1) {
             out.int8(CONF_CHANGE_V1).int64(v1.id());

@@ -49,7 +49,8 @@ final class Leadership {
     private final Map<NodeId, Progress> progress = new TreeMap<>();
 
     /**
-     * The last membership change in the log is at or before this index. No new change is accepted until it is applied.
+     * The last membership change in the log is at or before this index. The leader accepts no new change until the
+     * entry at this index is applied.
      */
     private long pendingChangeIndex;
 
@@ -105,8 +106,8 @@ final class Leadership {
         own.acknowledged(log.lastIndex());
         own.becomeReplicate();
         own.setActive(true);
-        // The log may contain an unapplied membership change. Delaying new changes until the whole log is applied
-        // avoids scanning for one.
+        // The log may contain an unapplied membership change. Instead of scanning the log for such a change, the leader
+        // rejects new changes until the whole log is applied.
         pendingChangeIndex = log.lastIndex();
     }
 
@@ -146,7 +147,8 @@ final class Leadership {
     private void broadcastHeartbeat() {
         progress.forEach((to, peer) -> {
             if (!to.equals(id)) {
-                // The follower's log may diverge after match, so it must not commit beyond that index.
+                // The follower's log may differ from the leader's after the match index, so the follower must not
+                // commit beyond that index.
                 long commit = Math.min(peer.match(), log.commit());
                 out.send(new Heartbeat(id, to, term, commit, reads.ticket(), ticks));
                 peer.sentCommit(commit);
@@ -208,12 +210,12 @@ final class Leadership {
             Changer.apply(configuration, change); // the configuration stays the same until this change is applied
             return null;
         } catch (ConfChangeException e) {
-            return e.getMessage(); // applying it would stop every node
+            return e.getMessage(); // applying the change would stop every node
         }
     }
 
     private boolean append(List<Entry> entries) {
-        // Empty entries are always accepted. So is a proposal of any size if nothing is uncommitted.
+        // Empty entries are always accepted. If nothing is uncommitted, a proposal of any size is accepted too.
         long payload = Entry.payloadSize(entries);
         if (uncommittedBytes > 0 && payload > 0 && payload > config.limits().uncommittedBytes() - uncommittedBytes) {
             return false;
@@ -266,9 +268,9 @@ final class Leadership {
     }
 
     /**
-     * Whether the response accepts an empty probe without advancing the match index. If there are entries to probe
-     * with, a response that does not advance the match index is stale. Opening the window for each stale response would
-     * send a full window of messages for every message of the previous window.
+     * Whether the response accepts an empty probe without advancing the match index. If the leader has entries to send
+     * in its probe, a response that does not advance the match index is stale and must not end the probe. Otherwise,
+     * every stale response from the previous window would make the leader send another full window of messages.
      */
     private boolean isAnswerToEmptyProbe(AppendEntriesResponse m, Progress peer) {
         return peer.state() == ProgressState.PROBE && peer.match() == m.index() && peer.next() > log.lastIndex();
@@ -318,7 +320,9 @@ final class Leadership {
         }
     }
 
-    /** Sends immediately or, if appends are coalesced, with the next {@link Ready}. */
+    /**
+     * Sends the scheduled appends immediately. If appends are coalesced, they wait for the next {@link Ready} instead.
+     */
     private void noteDue() {
         sendDue = true;
         if (!config.coalesceAppends()) {
@@ -348,7 +352,8 @@ final class Leadership {
     }
 
     /**
-     * Sends entries until the end of the log or until the window is full. Without entries, sends a new commit index.
+     * Sends entries until the end of the log or until the window is full. If there are no entries to send but the
+     * follower needs a newer commit index, sends an empty message that carries the index.
      */
     private void catchUp(NodeId to, Progress peer) {
         boolean sent = false;
@@ -386,7 +391,7 @@ final class Leadership {
         return true;
     }
 
-    /** Sends the snapshot only to a recently active follower. A transfer to an inactive one would only stall. */
+    /** Sends the snapshot if the follower was recently active. A transfer to an inactive follower would only stall. */
     private boolean sendSnapshot(NodeId to, Progress peer) {
         if (!peer.isActive()) {
             return false;
@@ -456,8 +461,8 @@ final class Leadership {
     // ---- roll calls
 
     /**
-     * Starts a roll call, which checks which members are reachable. A roll call is implemented as a read without a
-     * reader, so that responses to earlier heartbeats do not count.
+     * Starts a roll call, which checks which members are reachable. A roll call is implemented as a read that no client
+     * waits for. As with any read, responses to earlier heartbeats do not count.
      *
      * @param context the context of that read
      * @return the ID of the roll call, for {@link #present}
@@ -548,7 +553,9 @@ final class Leadership {
         }
     }
 
-    /** Releases applied entries from the limit on uncommitted bytes. */
+    /**
+     * Subtracts the size of applied entries from the count of uncommitted bytes, which makes room for new proposals.
+     */
     void applied(List<Entry> entries) {
         uncommittedBytes = Math.max(0, uncommittedBytes - Entry.payloadSize(entries));
     }
@@ -564,12 +571,13 @@ final class Leadership {
             }
             peer.becomeProbe();
             events.accept(new RaftEvent.SnapshotReported(to, delivered, peer.view()));
-            peer.pause(); // the acknowledgement or the next heartbeat response resumes it
+            peer.pause(); // sending resumes on the acknowledgement or the next heartbeat response
         }
     }
 
     /**
-     * Handles a report that messages to a follower are being lost: probes the follower before streaming more entries.
+     * Handles a report that messages to a follower are being lost. The leader then probes the follower before it
+     * streams more entries.
      */
     void reportUnreachable(NodeId to) {
         Progress peer = progress.get(to);

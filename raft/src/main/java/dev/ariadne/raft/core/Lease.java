@@ -9,10 +9,10 @@ import java.util.TreeMap;
  * The leader lease: the period in which no other node can have become leader.
  *
  * <p>A follower that responds to a heartbeat does not vote for another node for one election timeout after the
- * heartbeat arrived. The lease therefore starts when the last heartbeat that a quorum acknowledged was <em>sent</em>.
- * It lasts for an election timeout minus the allowed clock drift, minus one tick because a follower's first tick may
- * come immediately. In etcd the lease starts at the last quorum check, so an isolated leader serves reads for almost
- * two election timeouts.
+ * heartbeat arrived. The lease therefore starts at the <em>send</em> time of the last heartbeat that a quorum
+ * acknowledged. It lasts for an election timeout minus the allowed clock drift. One more tick is subtracted, because a
+ * follower's first tick may come immediately. In etcd the lease starts at the last quorum check, so an isolated leader
+ * serves reads for almost two election timeouts.
  */
 final class Lease {
     private final long ticks;
@@ -28,7 +28,10 @@ final class Lease {
         answered.merge(from, sent, Math::max);
     }
 
-    /** Revokes the lease when the leader sends TimeoutNow, because voters do not honour the lease in that election. */
+    /**
+     * Revokes the lease when the leader sends TimeoutNow, because voters do not honour the lease in the election that
+     * this message starts.
+     */
     void giveUp() {
         given = true;
     }

@@ -80,7 +80,8 @@ public sealed interface Message {
      * A heartbeat from the leader.
      *
      * @param commit the commit index, capped at the follower's match index
-     * @param ticket the number of reads in this term that the response confirms; zero if no read is pending
+     * @param ticket the number of reads that the leader has queued in this term, all of which a response to this
+     *     heartbeat confirms; zero if no read is pending
      * @param sent the leader's tick count when it sent the heartbeat; the follower only echoes it
      */
     record Heartbeat(NodeId from, NodeId to, long term, long commit, long ticket, long sent) implements Message {}
@@ -125,7 +126,8 @@ public sealed interface Message {
     /**
      * The response to a {@link ReadIndex}.
      *
-     * @param index the read index. Once this entry is applied, the read sees every operation that completed before it.
+     * @param index the read index. Once this entry is applied, the read sees every operation that completed before the
+     *     read began.
      */
     record ReadIndexResponse(NodeId from, NodeId to, long term, long index, Bytes context) implements Message {
         @Override

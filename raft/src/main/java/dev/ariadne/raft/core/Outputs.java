@@ -16,7 +16,10 @@ final class Outputs {
         messages.add(message);
     }
 
-    /** Queues a message that may be sent only after all state handed out so far is durable. */
+    /**
+     * Queues a message that may be sent only after the application has persisted all state that the core has handed out
+     * so far.
+     */
     void promise(Message message) {
         promises.add(message);
     }

@@ -20,13 +20,19 @@ final class Progress {
     /** The index of the next entry to send. */
     private long next;
 
-    /** Whether sending waits for a response, because a probe is in flight or the window is full. */
+    /**
+     * Whether the leader must wait for a response before it sends more, because a probe is in flight or the window is
+     * full.
+     */
     private boolean paused;
 
     /** The last index of the snapshot in state {@link ProgressState#SNAPSHOT}, otherwise zero. */
     private long pendingSnapshot;
 
-    /** The highest commit index sent. The follower can use it only up to {@code next - 1}. */
+    /**
+     * The highest commit index sent to the follower. The follower can commit only the entries that it has been sent,
+     * which end at {@code next - 1}.
+     */
     private long sentCommit;
 
     /** Whether entries or the commit index are scheduled for sending, subject to flow control. */
@@ -167,8 +173,9 @@ final class Progress {
     }
 
     /**
-     * Handles a rejection of index {@code rejected}, for which the follower suggests {@code hint}. Returns false if the
-     * rejection is stale, in which case it must not move {@link #next} back.
+     * Handles the follower's rejection of an append at index {@code rejected}. {@code hint} is the follower's
+     * suggestion for the last index that may match. Returns false if the rejection is stale, in which case
+     * {@link #next} does not change.
      */
     boolean rejected(long rejected, long hint) {
         if (state == ProgressState.REPLICATE) {

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** The immediate result of a proposal. */
 public sealed interface ProposeResult {
     /**
-     * The leader appended the proposal to its log with this ID. The proposal is committed once an entry with the same
-     * index <em>and</em> term is applied. An invalid membership change is appended as an empty entry.
+     * The leader appended the proposal to its log with this ID. The caller knows that the proposal is committed once an
+     * entry with the same index <em>and</em> term is applied. An invalid membership change is appended as an empty
+     * entry.
      */
     record Accepted(EntryId id) implements ProposeResult {}
 

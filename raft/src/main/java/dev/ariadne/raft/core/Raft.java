@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The inputs are {@link #tick}, {@link #step}, {@link #propose} and storage acknowledgements. Outgoing messages are
  * buffered in two lists until {@link RawNode} collects them. Ordinary messages may be sent immediately.
  * <em>Promises</em> (votes, vote requests and acknowledgements) may be sent only after the state that they depend on is
- * durable. A node counts its own vote and its own copy of an entry only when the promise addressed to itself is
- * delivered, so it never relies on state that is not on its disk.
+ * durable. A node counts its own vote and its own copy of an entry by sending a promise to itself, and only once that
+ * promise is delivered. It therefore never relies on state that is not on its disk.
  */
 final class Raft {
     /** The batch size for scanning the log, in bytes. */
@@ -68,13 +68,14 @@ final class Raft {
 
     /**
      * Ticks since this node changed its role, timed out, heard from its leader or granted a vote. Becoming a
-     * pre-candidate does not reset the count, and a leader does not count.
+     * pre-candidate does not reset the count, and the count does not advance while this node is the leader.
      */
     private int electionElapsed;
 
     /**
-     * The randomized election timeout, from E to 2E - 1 ticks. It is chosen again on every role change except to
-     * pre-candidate, so that split votes do not repeat (§5.2). Hearing from the leader or voting does not change it.
+     * The randomized election timeout, from E to 2E - 1 ticks. So that split votes do not repeat (§5.2), the node
+     * chooses a new timeout on every role change, except when it becomes a pre-candidate. Hearing from the leader or
+     * voting does not change it.
      */
     private int electionTimeout;
 
@@ -82,14 +83,14 @@ final class Raft {
     private long ticks;
 
     /**
-     * Whether this node may have acknowledged a lease before it restarted. It is also true on the first start after
-     * bootstrapping.
+     * Whether this node may have acknowledged a heartbeat before it restarted, so that a leader's lease may still
+     * depend on it. It is also true on the first start after bootstrapping.
      */
     private final boolean restarted;
 
     /**
-     * Whether the member with this ID is this node, as far as it knows. The ID may have belonged to another node
-     * before.
+     * Whether, as far as this node knows, its ID in the membership refers to this node and not to an earlier node that
+     * had the same ID.
      */
     private boolean isItself = true;
 
@@ -163,7 +164,10 @@ final class Raft {
         }
     }
 
-    /** Whether this node can become leader: it is the member with its ID, it is a voter, and no snapshot is pending. */
+    /**
+     * Whether this node can become leader. That requires that its ID in the membership refers to this node and not to a
+     * predecessor, that it is a voter, and that no snapshot is pending.
+     */
     private boolean isPromotable() {
         return isItself && configuration.isVoter(id) && log.pendingSnapshot() == null;
     }
@@ -320,8 +324,8 @@ final class Raft {
     }
 
     /**
-     * Whether this node must ignore vote requests because it has heard from a leader within the election timeout, or
-     * may have done so just before it restarted.
+     * Whether this node must ignore vote requests to protect a leader. That is the case if it has heard from a leader
+     * within the election timeout, or may have heard from one just before it restarted.
      */
     private boolean isProtectingLeader() {
         boolean heardLately = leader != null && electionElapsed < config.electionTicks();
@@ -332,11 +336,12 @@ final class Raft {
     private void handleLowerTerm(Message message) {
         boolean mayBeStuck = config.checkQuorum() || config.preVote();
         if (mayBeStuck && (message instanceof AppendEntries || message instanceof Heartbeat)) {
-            // Report the higher term to the stale leader. It would not learn of it otherwise, because nodes with a live
-            // leader ignore this node's vote requests.
+            // Report the higher term to the stale leader. That leader would not learn of the term otherwise, because
+            // nodes with a live leader ignore this node's vote requests.
             accept(message.from(), 0);
         } else if (message instanceof RequestVote request && request.isPreVote()) {
-            // Reject explicitly, or a pre-candidate with a stale term would never learn the current term.
+            // Send a rejection instead of ignoring the request. Otherwise, a pre-candidate with a stale term would
+            // never learn the current term.
             judged(request, false);
             refuse(request);
         } else {
@@ -506,8 +511,8 @@ final class Raft {
     private void handleInstallSnapshot(InstallSnapshot m) {
         Snapshot snapshot = m.snapshot();
         boolean behind = snapshot.index() <= log.commit();
-        // A snapshot whose configuration lacks this node is restored too. It covers entries from before the node was
-        // added, which the node would otherwise receive one by one.
+        // This node restores a snapshot even if the snapshot's configuration does not include this node. Such a
+        // snapshot covers entries from before the node was added, which the node would otherwise receive one by one.
         if (!behind && !log.matches(snapshot.last())) {
             restore(snapshot);
             accept(m.from(), log.lastIndex());
@@ -623,8 +628,8 @@ final class Raft {
     void persisted(Ready.Ticket ticket) {
         EntryId last = ticket.last();
         // Across a term change, an entry may have been replaced and then restored, so an old acknowledgement could
-        // match an entry that is not on disk yet. Ignoring it is safe: a term change produces its own Ready, whose
-        // ticket covers all earlier entries.
+        // match an entry that is not on disk yet. Ignoring the acknowledgement is safe, because a term change produces
+        // its own Ready, whose ticket covers all earlier entries.
         if (last != null && ticket.term() != term) {
             events.accept(new RaftEvent.StorageAnswerOfOlderTerm(ticket.term(), term));
         } else if (last != null && !log.persisted(last)) {

@@ -14,8 +14,8 @@ import dev.ariadne.raft.membership.NodeId;
  * @param heartbeatTicks the heartbeat interval; should be well below {@code electionTicks}
  * @param preVote whether a node checks that it could win before it starts an election, so that a node that was
  *     partitioned does not disrupt the cluster
- * @param checkQuorum whether a leader steps down if it has not heard from a quorum for E ticks, and a node ignores
- *     candidates if it has heard from a leader within E ticks
+ * @param checkQuorum whether a leader steps down if it has not heard from a quorum for E ticks, and whether a node
+ *     ignores candidates if it has heard from a leader within E ticks
  * @param readOption see {@link ReadOption}; leases require {@code checkQuorum}
  * @param leaseDriftTicks the maximum drift between the clocks of two nodes over E ticks; the lease is shortened by this
  *     amount

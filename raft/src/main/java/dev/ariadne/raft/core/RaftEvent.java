@@ -94,13 +94,14 @@ public sealed interface RaftEvent {
     record Committed(long from, long to) implements RaftEvent {}
 
     /**
-     * A storage acknowledgement was ignored, because its entry is already durable or has been replaced by an entry of
-     * term {@code currentTerm}.
+     * A storage acknowledgement was ignored, because the acknowledged entry is already durable or has been replaced by
+     * an entry of term {@code currentTerm}.
      */
     record StorageAnswerOutdated(EntryId last, long currentTerm) implements RaftEvent {}
 
     /**
-     * The entries in a storage acknowledgement were ignored, because it belongs to a {@link Ready} of an older term.
+     * The entries in a storage acknowledgement were ignored, because the acknowledgement belongs to a {@link Ready} of
+     * an older term.
      */
     record StorageAnswerOfOlderTerm(long term, long own) implements RaftEvent {}
 
@@ -127,7 +128,9 @@ public sealed interface RaftEvent {
 
     // Snapshots.
 
-    /** A snapshot from the leader is about to replace the log. The other fields describe the log before that. */
+    /**
+     * A snapshot from the leader is about to replace the log. The other fields describe the log before the replacement.
+     */
     record RestoreStarted(
             Snapshot snapshot, long commit, long applied, long applying, long offset, long handedOut, int unstable)
             implements RaftEvent {}

@@ -60,9 +60,10 @@ public final class RawNode {
     }
 
     /**
-     * Sets whether the member with this ID is this node, as of the last applied entry. The initial value is true. The
-     * ID may belong to a predecessor, for example in a snapshot from before this node took over the ID. This node must
-     * then not use the predecessor's vote, which could be the only vote in the cluster, so it does not campaign.
+     * Sets whether this node's ID in the membership refers to this node, as of the last applied entry. The initial
+     * value is true. The ID may instead refer to a predecessor, for example in a snapshot from before this node took
+     * over the ID. This node then does not campaign, because it must not cast the predecessor's vote, which could be
+     * the only vote in the cluster.
      */
     public void setItself(boolean itself) {
         raft.setItself(itself);
@@ -92,8 +93,8 @@ public final class RawNode {
     }
 
     /**
-     * Applies a membership change. Call this when the change is reached among the committed entries. Returns the new
-     * configuration, which is used for elections and commitment from now on.
+     * Applies a membership change. Call this when the application reaches the change while it applies committed
+     * entries. Returns the new configuration, which is used for elections and commitment from now on.
      *
      * @throws IllegalStateException if the change is invalid. A leader with {@code validateConfChanges} never appends
      *     such a change.
@@ -102,7 +103,10 @@ public final class RawNode {
         return raft.applyConfChange(change);
     }
 
-    /** Processes a message from another node, or a promise to this node whose state has become durable. */
+    /**
+     * Processes a message from another node, or a promise that this node addressed to itself. Pass such a promise only
+     * after the state that it depends on is durable.
+     */
     public Stepped step(Message message) {
         if (message.isResponse() && !raft.knows(message.from())) {
             return Stepped.UNKNOWN_PEER;
@@ -125,7 +129,8 @@ public final class RawNode {
 
     /**
      * Starts a roll call, which checks which members are reachable from the leader. {@link #present} lists the members
-     * that have responded since. Messages can be lost, so a caller that waits for a member should repeat the call.
+     * that have responded since the roll call started. Messages can be lost, so a caller that waits for a member should
+     * repeat the call.
      *
      * @param context is returned in {@link Ready#reads}, where the application should ignore it
      * @return the ID of the roll call, or zero if this node is not the leader

@@ -7,8 +7,8 @@ public enum ReadOption {
     /** A quorum confirms the leadership after the read has arrived. */
     SAFE,
     /**
-     * The leader relies on a recent confirmation by a quorum. No other node can be elected within an election timeout,
-     * minus the configured clock drift, after an acknowledged heartbeat was sent.
+     * The leader relies on a recent confirmation by a quorum. After the leader has sent a heartbeat that a quorum
+     * acknowledges, no other node can be elected for one election timeout minus the configured clock drift.
      */
     LEASE,
     /**

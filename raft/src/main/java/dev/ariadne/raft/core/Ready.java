@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Send {@code messages}. It may do so immediately.
  *   <li>Make {@code hardState}, {@code entries} and {@code snapshot} durable, in the order of the batches.
- *   <li>Only then send {@code promises}, step the promises that are addressed to this node, and pass the
- *       {@link #ticket} back to the core.
+ *   <li>Only then send {@code promises}, pass the promises that are addressed to this node to {@link RawNode#step}, and
+ *       pass the {@link #ticket} back to the core.
  *   <li>Apply {@code committed}. With asynchronous storage, these entries are already durable.
  * </ol>
  *
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code entries}
  * @param messages the messages that do not depend on durable state
  * @param promises the messages that may be sent only after this batch and all earlier ones are durable. Promises to
- *     this node are its own vote and its acknowledgement of its own entries, which must be durable like those of any
- *     other node before they count.
+ *     this node are its own vote and its acknowledgement of its own entries. Like the votes and acknowledgements of any
+ *     other node, they count only once they are durable.
  * @param reads the reads that may be served once their index is applied
  * @param mustSync whether entries, the term or the vote changed. If only the commit index changed, the write may be
  *     deferred.

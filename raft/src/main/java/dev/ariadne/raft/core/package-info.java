@@ -34,13 +34,15 @@
  *
  * <ul>
  *   <li>Promises are separate from other messages in every mode, and vote requests are promises too.
- *   <li>A lease starts when the last heartbeat that a quorum acknowledged was sent. A restarted node may have
- *       acknowledged a lease, so it ignores vote requests for one election timeout.
+ *   <li>A lease starts at the send time of the last heartbeat that a quorum acknowledged. A lease may depend on a
+ *       heartbeat that a node acknowledged before it restarted, so a restarted node ignores vote requests for one
+ *       election timeout.
  *   <li>A read request is forwarded at most once.
  *   <li>Without a lease, a leader serves a read without contacting a quorum only if it is itself the only voter and has
  *       committed an entry in its term.
  *   <li>A leader that validates membership changes never appends a change that cannot be applied.
- *   <li>A node restores a snapshot from before it was added, just as it would apply the entries in that snapshot.
+ *   <li>A node restores a snapshot even if the snapshot was taken before the node was added, just as it would apply the
+ *       entries that the snapshot covers.
  *   <li>A vote rejection includes the voter's last committed entry.
  *   <li>A stale response does not end a probe that carries entries.
  *   <li>A leader can coalesce its appends until the next {@code Ready}.

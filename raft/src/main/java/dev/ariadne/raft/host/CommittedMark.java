@@ -18,7 +18,8 @@ import java.util.zip.CRC32C;
 
 /**
  * A file next to the log in which the host periodically records the commit index. A log that lost its last records
- * looks like a shorter log. The loss is detected because the log ends before this mark.
+ * still looks valid on its own. The host detects the loss because the log then ends before the recorded index, which is
+ * called the mark.
  *
  * <p>The file contains one line with a checksum. Its name starts with a dot, so it is not part of the node's
  * {@link dev.ariadne.raft.storage.FileDisk}. It is not synced, and a corrupt or missing file is ignored.

@@ -2,7 +2,9 @@ package dev.ariadne.raft.host;
 
 import org.jspecify.annotations.Nullable;
 
-/** Is notified once, on any thread, when a node has stopped permanently. The process should then exit. */
+/**
+ * A listener that is notified once, on any thread, when a node has stopped permanently. The process should then exit.
+ */
 @FunctionalInterface
 public interface FailureListener {
     /**

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  * were created with the same addresses, one after the other. The acknowledgements of such a peer refer to a different
  * log.
  *
- * <p>The check connects to the peer's address in the address book and asks which incarnation its log records for this
- * node. It runs only if the address book has no incarnation for the peer, or if a leader connects with a different
- * incarnation than the recorded one. Any other peer either is the member or is rejected. A host that does not provide
- * {@link Receiver#membership} does not query its peers either.
+ * <p>The check connects to the peer's address in the address book and asks which incarnation of this node is recorded
+ * in the peer's log. The check runs only if the address book has no incarnation for the peer, or if a leader connects
+ * with a different incarnation than the recorded one. In all other cases, the recorded incarnation already decides
+ * whether the peer is accepted. A host that does not provide {@link Receiver#membership} does not query its peers
+ * either.
  */
 final class ForeignClusterDetector {
     private static final int ANSWER_MILLIS_MAX = 2_000;
@@ -53,7 +54,7 @@ final class ForeignClusterDetector {
             if (!roster.from().equals(from)) {
                 return null;
             }
-            if (known == null) { // its log predates this node's joining, or belongs to another cluster
+            if (known == null) { // the peer's log ends before this node joined, or belongs to another cluster
                 return isUnnamed && knowsOthers(theirs, book) ? isOfAnother(from.nodeId()) : null;
             }
             if (known.incarnation() == self.incarnation()) {
@@ -71,7 +72,10 @@ final class ForeignClusterDetector {
         }
     }
 
-    /** Whether both address books have incarnations for some of the same IDs, and all of those incarnations differ. */
+    /**
+     * Whether the two address books disagree completely: at least one ID has an incarnation in both books, and for
+     * every such ID the two incarnations differ.
+     */
     private static boolean knowsOthers(AddressBook theirs, AddressBook ours) {
         List<NodeId> common = ours.contacts().keySet().stream()
                 .filter(id -> isNamed(ours, id) && isNamed(theirs, id))

@@ -13,7 +13,8 @@ import java.util.zip.CRC32C;
  * from, to, incarnation, peer port, client port, leader flag, and a CRC-32C of these fields.
  *
  * @param to the node that the sender expects at the other end
- * @param peerPort the sender's port for peers, on the host that it connects from; 0 if it needs no connection back
+ * @param peerPort the sender's port for peers, on the host that it connects from; 0 if the receiver need not connect
+ *     back
  * @param clientPort the sender's port for clients, on the host of its peer address; 0 if it serves no clients
  * @param leads whether the sender is currently the leader
  */

@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the incarnation of each peer that this node has connected with. The first incarnation seen for an ID is
- * trusted until the membership specifies another. It is written to disk before any message is exchanged, so every peer
- * that has sent a vote or an acknowledgement to this node is on record.
+ * trusted until the membership specifies another. The incarnation is written to disk before any message is exchanged,
+ * so every peer that has sent a vote or an acknowledgement to this node is on record.
  *
  * <p>The file has one line of text per peer and a line with a checksum. Its name starts with a dot, so it is not part
  * of the node's {@link dev.ariadne.raft.storage.FileDisk}. Thread-safe.
  */
 public final class KnownPeers {
     /**
-     * Far more peers than a cluster needs, because removed members are forgotten. Without a limit, incoming connections
-     * could fill the disk.
+     * The maximum number of peers on record. It is far more than a cluster needs, because removed members are
+     * forgotten. Without a limit, incoming connections could fill the disk.
      */
     static final int PEERS_MAX = 256;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Mailbox<T> {
     /**
-     * The time for which a consumer with an empty queue yields and polls before it sleeps. It is about the cost of
+     * How long the consumer keeps yielding and polling an empty queue before it sleeps. This is about the cost of
      * parking and unparking, so busy threads rarely sleep and an idle thread wastes almost nothing.
      */
     private static final long YIELD_NANOS = 20_000;
@@ -29,7 +29,10 @@ final class Mailbox<T> {
 
     private final AtomicReference<@Nullable Item<T>> newest = new AtomicReference<>();
 
-    /** The consumer, from just before it checks whether it may sleep until another thread wakes it. */
+    /**
+     * The consumer's thread while it is sleeping or about to sleep. The consumer sets this just before its last check
+     * of the queue, and the thread that wakes it clears it.
+     */
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
 
     /** Adds an item regardless of the queue length. */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * to the node, and flushes once. Inputs that arrive together are therefore written, synced and sent together. Batching
  * needs no timer, because batches grow under load.
  *
- * <p>Waking a thread costs more CPU time and latency than a small turn. A node can therefore allow other threads to run
- * turns while the loop's thread sleeps; see {@link Node#mayChangeThreads}.
+ * <p>Waking a thread costs more CPU time and latency than running a short turn. A node can therefore allow other
+ * threads to run turns while the loop's thread sleeps; see {@link Node#mayChangeThreads}.
  *
  * <p>Create the node before starting the loop, because the node needs the loop's clock and workers. After the start,
  * only the loop may access the node.
@@ -47,8 +47,8 @@ public final class NodeLoop implements Closeable {
         String failure();
 
         /**
-         * Stops the node, which must fail all pending and future requests. Called once. Only inputs that are still
-         * queued run after it.
+         * Stops the node. The node must then fail all pending and future requests. The loop calls this once, and
+         * afterwards runs only the inputs that are still queued.
          */
         void stop(String reason);
     }
@@ -76,7 +76,10 @@ public final class NodeLoop implements Closeable {
     /** Held by the thread that runs a turn, and by the loop's thread whenever it is awake. */
     private final ReentrantLock turns = new ReentrantLock();
 
-    /** Inputs taken from the mailbox that wait for a turn. Guarded by {@link #turns}, as are the next two fields. */
+    /**
+     * Inputs that have been taken from the mailbox but have not run yet. Guarded by {@link #turns}, as are the next two
+     * fields.
+     */
     private final Queue<LongConsumer> taken = new ArrayDeque<>();
 
     /**
@@ -85,7 +88,7 @@ public final class NodeLoop implements Closeable {
      */
     private volatile @Nullable Node lent;
 
-    /** The time at which the loop's thread wakes up if it is sleeping. */
+    /** The time at which the loop's thread will wake up. It is meaningful only while that thread sleeps. */
     private long sleepsUntil;
 
     /** The reason for ending the loop; null while it runs. Written once. */
@@ -152,8 +155,8 @@ public final class NodeLoop implements Closeable {
     }
 
     /**
-     * Ensures that queued inputs run: on this thread if the loop's thread sleeps and the node allows it, or by waking
-     * the loop.
+     * Ensures that the queued inputs run. If the loop's thread is sleeping and the node allows it, they run on the
+     * calling thread. Otherwise, this method wakes the loop.
      */
     void runOrWake() {
         for (int i = 0; i < LENT_TURNS_MAX && isLent(); i++) {
@@ -288,7 +291,9 @@ public final class NodeLoop implements Closeable {
         }
     }
 
-    /** Stops the node and then runs the queued inputs, so that each gets the response of a stopped node. */
+    /**
+     * Stops the node and then runs the queued inputs, so that each queued request is told that the node has stopped.
+     */
     private void stop(Node node, String reason) {
         node.stop(reason);
         taken.addAll(inputs.takeAll());

@@ -19,9 +19,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a trust manager to add two features. If it rejects a server certificate, the error names that certificate,
- * whereas the JDK reports only the name that it expected. And if a node is known to be at an address, a certificate for
- * {@code node-ID} is accepted in place of one for that address.
+ * Wraps a trust manager to add two features. First, if a server certificate is rejected, the error names that
+ * certificate, whereas the JDK reports only the name that it expected. Second, if the ID of the node at an address is
+ * known, the server may present a certificate for {@code node-ID} instead of a certificate for that address.
  */
 final class NodeTrustManager extends X509ExtendedTrustManager {
     private static final Pattern NODE = Pattern.compile("node-([1-9][0-9]{0,17})");

@@ -5,8 +5,8 @@ import dev.ariadne.raft.Internal;
 import java.lang.management.ManagementFactory;
 
 /**
- * Divides this process's limit on open files and sockets. A flood of connections must not exhaust the limit, because a
- * node without a spare file descriptor cannot write its log or even load a class.
+ * Computes shares of this process's limit on open files and sockets. A flood of connections must not exhaust the limit,
+ * because a node without a spare file descriptor cannot write its log or even load a class.
  */
 @Internal
 public final class OpenFiles {

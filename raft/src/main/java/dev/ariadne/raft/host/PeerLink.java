@@ -45,8 +45,8 @@ final class PeerLink {
     private static final long BACKOFF_MILLIS_MAX = 1_000;
 
     /**
-     * The interval at which an idle link checks that its peer is still there, so that the next message, which may be a
-     * vote request, is not lost.
+     * The interval at which an idle link checks that its peer is still connected. Without the check, the next message
+     * could be lost on a dead connection, and that message may be a vote request.
      */
     private static final long IDLE_MILLIS = 100;
 
@@ -70,7 +70,10 @@ final class PeerLink {
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Null while there is no connection, in which case nothing is queued. Guarded by this. */
+    /**
+     * The output of the current connection. It is null while there is no connection, and messages are then dropped
+     * instead of queued. Guarded by this object's monitor.
+     */
     private @Nullable PeerOutput output;
 
     /** The cluster ID of both ends of {@link #output}. */

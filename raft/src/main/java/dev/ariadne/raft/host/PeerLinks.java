@@ -32,21 +32,25 @@ import org.jspecify.annotations.Nullable;
  * Manages the outgoing links and the incoming connections of a node. Thread-safe.
  *
  * <p>Every member has a link to its address in the address book. If a member's contact changes, all connections with
- * its ID are closed, so that the peer is checked against the new contact. They stay open if the change only records the
- * incarnation that is already connected.
+ * its ID are closed, so that the peer is checked against the new contact. The connections stay open if the change
+ * merely adds the incarnation of the peer that is already connected.
  *
- * <p>A <em>guest</em> is a peer that connects but has no such link, for example a leader that this node has not heard
- * of yet. This node connects back to the port in the guest's handshake. That link lasts until the guest disconnects or
- * appears in the address book.
+ * <p>A <em>guest</em> is a peer that connects to this node but is not in its address book, for example a leader that
+ * this node has not heard of yet. This node connects back to the port in the guest's handshake. That link lasts until
+ * the guest disconnects or appears in the address book.
  *
  * <p>An <em>unrecognized leader</em> is a leader with the ID of a member but a different incarnation. It may have
- * replaced the member in entries that this node has not received yet. It is treated as a guest, in addition to the
- * member. Only leader messages are accepted from it, and only the responses to those are sent to it. The member
- * receives these responses too, which is harmless because they are not secret and only a leader acts on them. An
- * unrecognized leader never receives a vote, because two nodes could then count that vote.
+ * replaced the member in entries that this node has not received yet. This node treats it as a guest, and also keeps
+ * the link to the member. This node accepts from the unrecognized leader only the kinds of message that leaders send,
+ * and sends back only the responses to those messages. The member receives these responses too, which is harmless
+ * because they are not secret and only a leader acts on them. An unrecognized leader never receives a vote, because two
+ * nodes could then count that vote.
  */
 final class PeerLinks {
-    /** More than the members of any cluster. An additional guest evicts the oldest, which may reconnect. */
+    /**
+     * The maximum number of guests, which exceeds the size of any cluster. A guest beyond this limit evicts the oldest
+     * guest, which may reconnect.
+     */
     static final int GUESTS_MAX = 16;
 
     private final PeerPolicy policy;
@@ -67,7 +71,7 @@ final class PeerLinks {
      */
     private record UnrecognizedLeader(Identity identity, Socket incoming, PeerLink link) {}
 
-    /** Oldest first. Modified under the lock, read without it. */
+    /** The unrecognized leaders, oldest first. Modified under the lock, read without it. */
     private final List<UnrecognizedLeader> unrecognized = new CopyOnWriteArrayList<>();
 
     /** The IDs of the guests, oldest first. Invariant: each has a link and an incoming connection. */
@@ -203,8 +207,8 @@ final class PeerLinks {
                 hangUp(guests.iterator().next());
             }
             guests.add(id);
-            // Announce no port. Otherwise this node would become a guest of its guest, and neither would ever
-            // disconnect.
+            // Announce no port in the handshake. Otherwise this node would become a guest of its guest, and neither
+            // would ever disconnect.
             dial(id, 0, addressOf(hello, socket));
         }
         return null;

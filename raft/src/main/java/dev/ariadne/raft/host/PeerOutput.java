@@ -27,8 +27,8 @@ interface PeerOutput {
     void flush() throws IOException;
 
     /**
-     * Throws if the peer has disconnected. A peer sends nothing after the handshake, so any readable event means the
-     * end.
+     * Throws if the peer has disconnected. A peer sends nothing after the handshake, so if the socket becomes readable,
+     * the connection has ended.
      */
     void checkAlive() throws IOException;
 
@@ -73,7 +73,7 @@ interface PeerOutput {
             }
         }
 
-        /** Waits for space in the socket buffer. This is rare, so the selector is not kept. */
+        /** Waits for space in the socket buffer. This is rare, so the method opens a new selector each time. */
         private void awaitRoom() throws IOException {
             try (Selector selector = Selector.open()) {
                 channel.register(selector, SelectionKey.OP_WRITE);

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Decides which peers a node accepts, for both incoming and outgoing connections. Thread-safe.
  *
  * <p>If the address book has an incarnation for an ID, only that incarnation is accepted. If the contact has no
- * incarnation or the ID is not a member, the first incarnation that connects is accepted. A node that replaces a member
- * under the same ID must therefore be added with its incarnation if the old node might still connect. For a leader with
- * a different incarnation, see {@link PeerLinks}.
+ * incarnation or the ID is not a member, the first incarnation that connects is accepted. Therefore, if a new node
+ * replaces a member under the same ID and the old node might still connect, the new node must be added with its
+ * incarnation. For a leader with a different incarnation, see {@link PeerLinks}.
  */
 final class PeerPolicy {
     private final Identity self;

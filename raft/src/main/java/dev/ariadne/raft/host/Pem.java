@@ -43,7 +43,7 @@ public final class Pem {
     private static final Map<String, String> SIGNATURES =
             Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
-    /** Larger than any realistic certificate chain or key. */
+    /** The maximum size of a PEM file, which is larger than any realistic certificate chain or key. */
     private static final long FILE_BYTES_MAX = 1 << 20;
 
     private Pem() {}

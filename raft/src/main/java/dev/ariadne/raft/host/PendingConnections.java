@@ -10,11 +10,15 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks connections that have not completed the handshake. Each has a fixed deadline, however slowly it sends data.
- * Their number is limited, and a new connection beyond the limit evicts the oldest. Thread-safe.
+ * Tracks connections that have not completed the handshake. Each connection has a fixed deadline, which incoming data
+ * does not extend. The number of connections is limited, and a new connection beyond the limit evicts the oldest.
+ * Thread-safe.
  */
 final class PendingConnections implements Closeable {
-    /** A real peer completes the handshake quickly, so it gets through even during a flood of other connections. */
+    /**
+     * The maximum number of pending connections. A real peer completes the handshake before it is evicted, even during
+     * a flood of other connections.
+     */
     static final int WAITING_MAX = OpenFiles.share(8, 64);
 
     private final long millisMax;

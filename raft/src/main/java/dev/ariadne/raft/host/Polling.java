@@ -7,8 +7,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * An adaptive wait strategy for one thread. While its waits are short, the thread polls briefly before it sleeps.
- * Waking a thread and its idle processor takes tens of microseconds, and a write needs several such wake-ups.
+ * An adaptive wait strategy for one thread. As long as its waits are short, the thread polls briefly before it sleeps.
+ * Waking a thread and its idle processor takes tens of microseconds, and one replicated write needs several such
+ * wake-ups.
  *
  * <p>The thread yields between polls. If most waits are long, or other threads need the processor, it sleeps
  * immediately, so an idle or saturated node spends no time on polling. Not thread-safe.
@@ -22,14 +23,16 @@ public final class Polling {
     }
 
     /**
-     * A long wait subtracts this from {@link #credit} and a short wait adds one, so polling continues while four of
-     * five waits are short.
+     * The penalty for a long wait. A long wait subtracts this amount from {@link #credit} and a short wait adds one, so
+     * polling continues as long as four out of five waits are short.
      */
     private static final int LONG_WAIT = 4;
 
     private static final int CREDIT_MAX = 16;
 
-    /** The number of consecutive short waits after which polling resumes, following an idle or contended period. */
+    /**
+     * The number of consecutive short waits that are needed before polling resumes after an idle or contended period.
+     */
     static final int PROBATION = 64;
 
     private final long nanosMax;
@@ -38,7 +41,10 @@ public final class Polling {
     /** The thread polls while this is not negative. Invariant: between {@code -PROBATION} and {@code CREDIT_MAX}. */
     private int credit = -PROBATION;
 
-    /** @param nanosMax the maximum polling time, which is also the limit for a short wait; zero disables polling */
+    /**
+     * @param nanosMax the maximum polling time, which is also the longest wait that counts as short; zero disables
+     *     polling
+     */
     public Polling(long nanosMax) {
         this(nanosMax, System::nanoTime);
     }
@@ -72,7 +78,7 @@ public final class Polling {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // only performance depends on the scheduler
+    @SuppressWarnings("ThreadPriorityCheck") // the scheduler affects only performance
     private boolean poll(BooleanSupplier look, long start) {
         while (!look.getAsBoolean()) {
             if (clock.getAsLong() - start >= nanosMax) {

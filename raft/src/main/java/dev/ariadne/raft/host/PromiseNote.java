@@ -70,8 +70,9 @@ public final class PromiseNote {
     }
 
     /**
-     * Overwrites the file in place if it fits in one sector and keeps its length. Replacing it would flush the new file
-     * and free a block, and syncs of the log would wait for both.
+     * Overwrites the file in place if the new text fits in one sector and has the same length as the old text.
+     * Replacing the file would make the file system flush the new file and free a block, and syncs of the log would
+     * have to wait for both.
      */
     private void replace(String text) throws IOException {
         Path path = directory.resolve(FILE);

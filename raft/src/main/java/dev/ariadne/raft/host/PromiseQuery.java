@@ -12,9 +12,10 @@ import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that a starting node sends after its {@link Roster} request, to learn its last vote or acknowledgement that
- * the peer has seen. The query contains the node's identity. The response is a term and an index, followed by the
- * bitwise complements of both. Older versions close the connection instead.
+ * A query for the last vote or acknowledgement that a peer has seen from this node. A starting node sends the query
+ * after its {@link Roster} request. The query contains the node's identity. The response is a term and an index,
+ * followed by the bitwise complements of both. A peer that runs an older version closes the connection instead of
+ * responding.
  */
 final class PromiseQuery {
     private static final int QUESTION = 'A' << 24 | 'P' << 16 | 1;

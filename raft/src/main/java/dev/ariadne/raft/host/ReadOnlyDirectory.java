@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class ReadOnlyDirectory implements Disk, Closeable {
     private final Path directory;
 
-    /** Prevents a node from starting in the directory while it is open; null if the directory is not locked. */
+    /**
+     * The lock that prevents a node from starting in the directory while this disk is open; null if the directory is
+     * not locked.
+     */
     private final @Nullable DirectoryLock lock;
 
     private ReadOnlyDirectory(Path directory, @Nullable DirectoryLock lock) {

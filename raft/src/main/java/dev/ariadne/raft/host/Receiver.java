@@ -25,7 +25,10 @@ public interface Receiver {
         return null;
     }
 
-    /** Returns the last vote or acknowledgement seen from a node that is about to start, or null if it is unknown. */
+    /**
+     * Returns the last vote or acknowledgement that this node has seen from {@code other}, or null if it is unknown.
+     * The other node requests this information when it is about to start.
+     */
     default @Nullable Promised promisedBy(Identity other) {
         return null;
     }

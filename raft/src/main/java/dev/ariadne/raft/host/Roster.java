@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from the responding node
  * @param clientPort its client port, or 0 if it serves no clients
- * @param membership the membership as of its last applied entry, which is the last entry of this snapshot
+ * @param membership the membership as of its last applied entry, in the form of snapshot metadata that ends at that
+ *     entry
  */
 @Internal
 public record Roster(Identity from, int clientPort, Snapshot membership) {

@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
  * corrupt, or if its sender or receiver differs from the handshake. With a TLS {@link Wire}, certificates authenticate
  * both nodes.
  *
- * <p>The membership determines which nodes to connect to and which incarnation of each member to accept; see
- * {@link #members}. A peer that is not a known member is still admitted as a <em>guest</em>, because the local
+ * <p>The membership determines which nodes the transport connects to, and which incarnation of each member it accepts;
+ * see {@link #members}. A peer that is not a known member is still admitted as a <em>guest</em>, because the local
  * membership may be stale and the peer may be the new leader. The transport connects back to the guest's host, at the
  * port in its handshake, until the guest disconnects or becomes a member. There are at most 16 guests, and an
  * additional one evicts the oldest. A leader with the ID of a member but a different incarnation is also a guest, but
- * only leader messages are accepted from it.
+ * the transport accepts from it only the kinds of message that leaders send.
  */
 public final class TcpTransport implements Outbox, Closeable {
     private static final int BUFFER_BYTES = 64 << 10;
@@ -153,10 +153,10 @@ public final class TcpTransport implements Outbox, Closeable {
     }
 
     /**
-     * Updates the membership. Once it is not empty, the transport connects to the members and to no other configured
-     * address. If a contact has an incarnation, only that incarnation is accepted as the member. If its incarnation is
-     * 0, the first node that connects with the ID is accepted until the ID is removed. Changing a contact closes the
-     * connections with that ID.
+     * Updates the membership. Once the membership is not empty, the transport connects to the members' addresses
+     * instead of the addresses that were passed to the constructor. If a contact has an incarnation, only that
+     * incarnation is accepted as the member. If its incarnation is 0, the first node that connects with the ID is
+     * accepted until the ID is removed. Changing a contact closes the connections with that ID.
      *
      * <p>Any thread may call this, before or after {@link #start}. It never waits for a peer, but writes to the disk
      * when a member was removed. It does nothing if the address book is unchanged.
@@ -215,8 +215,8 @@ public final class TcpTransport implements Outbox, Closeable {
     }
 
     /**
-     * Returns the number of messages dropped because they came from a leader with an unrecognized incarnation and were
-     * not leader messages.
+     * Returns the number of messages dropped because a leader with an unrecognized incarnation sent a kind of message
+     * that is not accepted from such a leader.
      */
     public long strangersMessages() {
         return strangersMessages.get();
@@ -291,8 +291,8 @@ public final class TcpTransport implements Outbox, Closeable {
         while (!closed) {
             try {
                 Socket socket = server.accept();
-                // Register the socket here, because its thread may start late and a flood could use up all file
-                // descriptors in the meantime.
+                // Register the socket here and not on its own thread. That thread may start late, and a flood of
+                // connections could use up all file descriptors in the meantime.
                 pending.enter(socket);
                 startThread("from-" + socket.getRemoteSocketAddress(), () -> serve(socket, policy, peers, receiver));
             } catch (IOException e) {

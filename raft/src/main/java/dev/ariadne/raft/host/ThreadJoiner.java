@@ -4,7 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Waits a limited time for a thread to end. */
 final class ThreadJoiner {
-    /** A thread that has not ended by then is stuck in disk or network I/O, and ends with the process. */
+    /**
+     * How long to wait for a thread. A thread that has not ended after this time is stuck in disk or network I/O, and
+     * ends with the process.
+     */
     private static final long PATIENCE_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
     private ThreadJoiner() {}

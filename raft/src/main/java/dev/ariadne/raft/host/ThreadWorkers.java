@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Runs each actor on its own thread. The thread takes all jobs that queued up while it was busy, and consecutive jobs
- * of the same class form one batch, which provides group commit. The results of a batch enter the loop's queue
- * together, and the actor's thread may run the turn that processes them. An exception from an actor fails the node.
+ * Runs each actor on its own thread. The thread takes all jobs that queued up while it was busy. Consecutive jobs of
+ * the same class form one batch, which provides group commit. The results of a batch enter the loop's queue together,
+ * and the actor's thread may run the turn that processes them. An exception from an actor fails the node.
  *
  * <p>The threads are never interrupted, because an interrupt would close their file channels.
  */
@@ -56,7 +56,10 @@ public final class ThreadWorkers implements Workers, Closeable {
         private final Consumer<A> answers;
         private final Thread thread;
 
-        /** An empty value stops the actor. The node's flow control bounds the length of the queue. */
+        /**
+         * The actor's job queue. An empty value stops the actor. The node's flow control bounds the length of the
+         * queue.
+         */
         private final Mailbox<Optional<J>> jobs = new Mailbox<>();
 
         private final Polling polling = new Polling(pollNanos);
@@ -91,8 +94,8 @@ public final class ThreadWorkers implements Workers, Closeable {
         }
 
         /**
-         * Returns the end of a run of jobs of the same class, so that the result of a short job does not wait for a
-         * long job.
+         * Returns the index at which the consecutive jobs of the same class as job {@code first} end. Batches are split
+         * there so that the result of a short job does not wait for a long job.
          */
         private static int endOfKind(List<?> jobs, int first) {
             int end = first + 1;

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The connection type between nodes: plain TCP, or TLS 1.3 with mutual authentication.
  *
  * <p>The hosts and ports of nodes can change, but their IDs do not. A certificate must therefore contain
- * {@code node-ID} as its common name or as a subject alternative name, and may name several nodes. With a CA that signs
- * only for this cluster, one node cannot impersonate another. The incarnation in the handshake cannot prevent that,
- * because it is not secret.
+ * {@code node-ID} as its common name or as a subject alternative name, and may name several nodes. If the CA signs
+ * certificates only for this cluster, one node cannot impersonate another. The incarnation in the handshake does not
+ * prevent impersonation, because it is not secret.
  */
 public final class Wire {
     /** Plain TCP, for loopback and for trusted private networks. */
@@ -55,13 +55,17 @@ public final class Wire {
     }
 
     /**
-     * Creates the server socket. Without TLS, accepted sockets have a channel, and reads from them need no poll first.
+     * Creates the server socket. Without TLS, accepted sockets have a channel, so a read from them does not need a
+     * preceding {@code poll} system call.
      */
     ServerSocket newServerSocket() throws IOException {
         return context == null ? ServerSocketChannel.open().socket() : new ServerSocket();
     }
 
-    /** Returns the socket to use for an outgoing connection. With TLS, it exchanges certificates first or throws. */
+    /**
+     * Returns the socket to use for an outgoing connection. With TLS, this method first exchanges certificates, and
+     * throws if the exchange fails.
+     */
     Socket dialled(Socket socket) throws IOException {
         return context == null
                 ? socket

@@ -9,12 +9,12 @@
  *
  * <p>Each node uses the membership as of its last applied entry, so nodes can disagree. A lagging node may not know the
  * leader yet, and a joining node knows only the peers that it was configured with. The transport therefore exchanges
- * messages with every node of the cluster, even if it is not a known member.
+ * messages with every node of the cluster, even if that node is not a known member.
  *
  * <p>In one case, the transport is stricter than {@link dev.ariadne.raft.node.RaftNode#mayReceive} requires. A node
- * with a member's ID but a different incarnation is accepted only as a leader. This lets a node that was offline while
- * a member was replaced under the same ID learn of the replacement from the current leader. Such a leader never
- * receives a vote, because two nodes with the same ID could both count it.
+ * with a member's ID but a different incarnation is accepted only as a leader. This exception exists for nodes that
+ * were offline while a member was replaced under the same ID. If the replacement is now the leader, they can learn of
+ * the change from it. Such a leader never receives a vote, because two nodes with the same ID could both count it.
  */
 @NullMarked
 package dev.ariadne.raft.host;

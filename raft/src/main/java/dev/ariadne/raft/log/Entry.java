@@ -50,7 +50,7 @@ public record Entry(EntryId id, Bytes data, @Nullable ConfChange change) {
         return bytes;
     }
 
-    /** The leader itself proposes the change that only leaves a joint configuration, so that change has size zero. */
+    /** A change that only leaves a joint configuration has size zero, because the leader itself proposes it. */
     private static long size(ConfChange change) {
         int context = change.context().remaining();
         return change.changes().isEmpty() && context == 0

@@ -17,7 +17,7 @@ public record EntryId(long term, long index) implements Comparable<EntryId> {
         checkArgument(term >= 0 && index >= 0, "negative entry id %s/%s", term, index);
     }
 
-    /** The "at least as up-to-date" order of §5.4.1. */
+    /** Orders entry IDs by how up-to-date a log that ends in them is (§5.4.1): by term, and then by index. */
     @Override
     public int compareTo(EntryId other) {
         return term != other.term ? Long.compare(term, other.term) : Long.compare(index, other.index);

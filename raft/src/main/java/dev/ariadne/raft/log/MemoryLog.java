@@ -62,8 +62,8 @@ public final class MemoryLog implements LogStorage {
     }
 
     /**
-     * Returns the index up to which the log must be compacted so that the remaining entries up to {@code index} take at
-     * most {@code bytesMax} bytes.
+     * Returns the index up to which the log must be compacted to meet a size limit. After that compaction, the
+     * remaining entries up to {@code index} take at most {@code bytesMax} bytes.
      */
     public long excess(long index, long bytesMax) {
         long bytes = 0;

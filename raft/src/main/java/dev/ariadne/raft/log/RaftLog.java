@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * The core's view of the log: the durable part in a {@link LogStorage}, followed by the unstable part, which is not
  * durable yet.
  *
- * <p>Each unstable entry is handed out for writing once ({@link #takeUnstable}) and stays here until the application
- * reports that it is durable ({@link #persisted}). A new leader may have replaced the entry in the meantime. The report
- * refers to the entry that was handed out, so it counts only if the term still matches.
+ * <p>Each unstable entry is handed out to the application for writing exactly once ({@link #takeUnstable}). It stays in
+ * the unstable part until the application reports that it is durable ({@link #persisted}). A new leader may have
+ * replaced the entry in the meantime. The report refers to the entry that was handed out, so the report counts only if
+ * the entry at that index still has the same term.
  */
 @Internal
 public final class RaftLog {
@@ -42,7 +43,10 @@ public final class RaftLog {
     /** Highest index the state machine has applied. */
     private long applied;
 
-    /** The size of the entries that were handed out for applying but are not applied yet, and its limit. */
+    /**
+     * The size of the entries that were handed out for applying but are not applied yet. The next field is the limit on
+     * this size.
+     */
     private long applyingBytes;
 
     private final long applyingBytesMax;
@@ -134,7 +138,10 @@ public final class RaftLog {
         return storage.termAt(index);
     }
 
-    /** Whether this log contains the entry. If it does, the Log Matching Property covers the whole prefix. */
+    /**
+     * Whether this log contains the entry. If it does, the Log Matching Property guarantees that all earlier entries
+     * match too.
+     */
     public boolean matches(EntryId id) {
         return termAt(id.index()) == id.term() && id.index() <= lastIndex();
     }
@@ -206,8 +213,9 @@ public final class RaftLog {
     }
 
     /**
-     * Returns the last entry at or below {@code index} whose term is at most {@code term}. Later entries cannot match a
-     * log that has {@code term} at {@code index}, so one round trip skips a whole term of conflicting entries (§5.3).
+     * Returns the last entry at or below {@code index} whose term is at most {@code term}. If another log has
+     * {@code term} at {@code index}, the entries after the returned one cannot match that log. One round trip can
+     * therefore skip a whole term of conflicting entries (§5.3).
      */
     public EntryId lastAtMost(long index, long term) {
         for (long i = index; i >= firstIndex() - 1; i--) {
@@ -323,7 +331,7 @@ public final class RaftLog {
         }
         long last = entries.get(entries.size() - 1).index();
         verify(last <= applying, "applied %s, beyond %s, the last one handed out", last, applying);
-        applied = Math.max(applied, last); // a snapshot may have advanced it further
+        applied = Math.max(applied, last); // a snapshot may already have advanced the index
         applyingBytes = last == applying ? 0 : Math.max(0, applyingBytes - size(entries));
         applyingPaused = applyingBytes >= applyingBytesMax;
     }

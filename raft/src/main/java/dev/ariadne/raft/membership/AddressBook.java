@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The contacts of the members. Like the {@link Configuration}, an address book is the result of applying the membership
- * changes in a prefix of the log, so a node that restarts or joins finds its peers without manual configuration.
+ * changes in a prefix of the log. A node that restarts or joins therefore finds its peers without manual configuration.
  * Immutable.
  */
 public record AddressBook(SortedMap<NodeId, Contact> contacts) {

@@ -20,8 +20,8 @@ public final class Changer {
     /**
      * The result of a membership change.
      *
-     * @param added the members whose logs are unknown, in ascending order: new members, and members that were removed
-     *     and added again
+     * @param added the new members, and the members that were removed and added again, in ascending order. The leader
+     *     knows nothing about their logs.
      * @param removed the nodes that are no longer members, in ascending order
      */
     public record Result(Configuration configuration, List<NodeId> added, List<NodeId> removed) {}
@@ -31,10 +31,16 @@ public final class Changer {
     private final SortedSet<NodeId> outgoing;
     private final SortedSet<NodeId> learners;
 
-    /** Invariant: a subset of {@link #outgoing}. */
+    /**
+     * The outgoing voters that become learners when the joint configuration is left. Invariant: a subset of
+     * {@link #outgoing}.
+     */
     private final SortedSet<NodeId> learnersNext;
 
-    /** Invariant: every element is in {@link #voters}, {@link #outgoing} or {@link #learners}. */
+    /**
+     * The members that this change has added. Invariant: every element is in {@link #voters}, {@link #outgoing} or
+     * {@link #learners}.
+     */
     private final SortedSet<NodeId> added = new TreeSet<>();
 
     private boolean autoLeave;
@@ -49,7 +55,8 @@ public final class Changer {
     }
 
     /**
-     * Applies a change as a simple change, or by entering or leaving a joint configuration, as the change specifies.
+     * Applies a change. Depending on its contents, the change is applied directly, enters a joint configuration or
+     * leaves one.
      */
     public static Result apply(Configuration before, ConfChange change) throws ConfChangeException {
         if (change.leavesJoint()) {

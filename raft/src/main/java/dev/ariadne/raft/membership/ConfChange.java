@@ -92,7 +92,10 @@ public sealed interface ConfChange {
 
     /** The ways in which a {@link V2} can be applied. */
     enum Transition {
-        /** Applies at most one change directly. Several changes are applied as with {@link #JOINT_IMPLICIT}. */
+        /**
+         * Applies the change without a joint configuration if it contains at most one operation. Otherwise behaves like
+         * {@link #JOINT_IMPLICIT}.
+         */
         AUTO,
         /** Enters a joint configuration, which the leader leaves as soon as it can. */
         JOINT_IMPLICIT,

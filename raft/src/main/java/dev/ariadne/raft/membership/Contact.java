@@ -31,7 +31,8 @@ public record Contact(String address, long incarnation, boolean toVote) {
     }
 
     /**
-     * Merges an update into this contact. An update that names a different incarnation than the known one is ignored.
+     * Merges an update into this contact. An update that names a different incarnation than this contact's known
+     * incarnation is ignored.
      */
     Contact after(Contact said) {
         if (incarnation == 0 || said.incarnation == incarnation) {

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The members whose responses contradict the leader's log, with a description for each. Valid for one term. */
+/**
+ * The members whose responses contradict the leader's log, with a description of each contradiction. The records are
+ * valid for only one term.
+ */
 final class ConflictingMembers {
     private final Map<NodeId, String> reasons = new TreeMap<>();
     private long term;

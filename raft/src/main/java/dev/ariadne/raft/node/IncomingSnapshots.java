@@ -29,7 +29,7 @@ final class IncomingSnapshots {
 
     void onChunk(SnapshotChunk chunk) {
         if (chunk.term() != raw.term() || raw.isRestoring()) {
-            // The chunk is from an old term, or from a new leader whose heartbeat has not arrived yet,
+            // Ignore the chunk. It is from an old term, or it is from a new leader whose heartbeat has not arrived yet,
             // or another snapshot is being installed.
             return;
         }

@@ -58,7 +58,7 @@ final class OutgoingSnapshots {
         transfers.hurry(peer);
     }
 
-    /** Sends a chunk that the storage worker has read, unless the transfer has moved on. */
+    /** Sends a chunk that the storage worker has read, unless the transfer no longer needs that chunk. */
     void onChunkRead(ChunkRead chunk) {
         dropStaleTransfers();
         Transfer transfer = transfers.find(chunk.to(), chunk.snapshot().last());

@@ -14,7 +14,10 @@ final class PendingReads {
     /** The read ID of a roll call, for which no reader is waiting. */
     static final long NO_READ = -1;
 
-    /** Distinguishes this run of the node from runs before a restart, whose responses may still be in flight. */
+    /**
+     * Distinguishes this run of the node from its runs before a restart. Responses to read requests from those runs may
+     * still be in flight.
+     */
     private final long life;
 
     /** The read IDs by read index. */

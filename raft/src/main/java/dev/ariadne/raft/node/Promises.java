@@ -39,8 +39,8 @@ final class Promises {
     }
 
     /**
-     * Returns the promises to save. It omits peers with an unknown incarnation, which could be confused with a
-     * replacement.
+     * Returns the promises to save. Peers whose incarnation is unknown are omitted, because their promises could later
+     * be attributed to a replacement node with the same ID.
      */
     Map<Identity, Promised> all() {
         Map<Identity, Promised> all = new LinkedHashMap<>();

@@ -91,8 +91,8 @@ public final class RaftNode {
     private final Buggify buggify;
 
     /**
-     * The tickets of durable writes, in order. Empty between inputs, unless a test delays them as other applications
-     * may.
+     * The tickets of durable writes that have not been passed to the core yet, in order. The list is empty between
+     * inputs, unless a test delays the tickets to imitate other applications of the core.
      */
     private final List<Ready.Ticket> tickets = new ArrayList<>();
 
@@ -105,7 +105,10 @@ public final class RaftNode {
     /** Whether the storage worker is writing a local snapshot. */
     private boolean saving;
 
-    /** The size of the entries applied since the newest snapshot, and since the snapshot that is being written. */
+    /**
+     * The size of the entries applied since the newest snapshot. The next field counts the same since the snapshot that
+     * is being written.
+     */
     private long bytesSinceSnapshot;
 
     private long bytesSinceSaving;
@@ -119,7 +122,7 @@ public final class RaftNode {
     /** Ticks since the storage worker last retried on a full disk. */
     private int fullTicks;
 
-    /** The target of this node's last leadership transfer due to a full disk. */
+    /** The voter to which this node last tried to transfer leadership because its disk was full. */
     private @Nullable NodeId successor;
 
     private final Promises promises;
@@ -129,7 +132,7 @@ public final class RaftNode {
     /** The latest term that is durable. */
     private long durableTerm;
 
-    /** The durable state that this node last broadcast, and the ticks since then. */
+    /** The durable state that this node last broadcast. The next field counts the ticks since that broadcast. */
     private Promised told = Promised.NOTHING;
 
     private int toldTicks;
@@ -226,7 +229,7 @@ public final class RaftNode {
         } else if (isContradicted(message)) {
             foreignMessages++;
         } else if (message instanceof SnapshotChunk chunk) {
-            if (!diskFull) { // otherwise the leader resends the chunk later
+            if (!diskFull) { // if the disk is full, the leader resends the chunk later
                 incoming.onChunk(chunk);
             }
         } else if (message instanceof SnapshotChunkResponse response) {
@@ -241,8 +244,8 @@ public final class RaftNode {
     }
 
     /**
-     * Returns an error message if the message shows that this node's disk was rolled back, because it was replaced with
-     * an old copy or lost its last records. Otherwise returns null.
+     * Returns an error message if the message shows that this node's disk was rolled back, and null otherwise. A disk
+     * is rolled back if it was replaced with an old copy or lost its last records.
      */
     private @Nullable String contradiction(Message message) {
         return message instanceof Message.Heartbeat heartbeat
@@ -259,8 +262,8 @@ public final class RaftNode {
 
     /**
      * Whether this node is the leader and the sender has committed an entry that is missing from the leader's log. The
-     * leader cannot know which log is wrong, and a single member may belong to another cluster. It therefore continues
-     * without that member, and steps down if no majority remains.
+     * leader cannot know which log is wrong, and the sender may simply belong to another cluster. The leader therefore
+     * continues without that member, and steps down if no majority remains.
      */
     private boolean isContradicted(Message message) {
         if (message instanceof Message.AppendEntriesResponse answer
@@ -294,7 +297,7 @@ public final class RaftNode {
 
     /**
      * Whether handling the message requires a write. Such messages are dropped while the disk is full, because they
-     * would accumulate in memory, and the sender retries them.
+     * would otherwise accumulate in memory. The sender retries them later.
      */
     private static boolean isToBeWritten(Message message) {
         return message instanceof AppendEntries || message instanceof Message.Propose;
@@ -345,7 +348,7 @@ public final class RaftNode {
     /**
      * Requests a linearizable read without appending to the log. A later {@link #flush} calls
      * {@link StateMachine#readable} when the read may be served. The request can be lost, so the caller should stop
-     * waiting when the leader changes, at the latest.
+     * waiting no later than the next leader change.
      *
      * @param read the ID of the read, which must be unique for the lifetime of this object
      * @return false if this node does not know a leader
@@ -410,8 +413,8 @@ public final class RaftNode {
     }
 
     /**
-     * Runs the ticks that are due. After a long pause, it runs at most one election timeout's worth. More ticks would
-     * give the node no new information, and each additional campaign would disrupt the cluster.
+     * Runs the ticks that are due. After a long pause, it runs only as many ticks as fit in one election timeout. More
+     * ticks would give the node no new information, and each additional campaign would disrupt the cluster.
      */
     public void wake(long now) {
         for (int ticks = 0; failure == null && nextTick <= now; nextTick += config.tickNanos()) {
@@ -439,9 +442,9 @@ public final class RaftNode {
     }
 
     /**
-     * Transfers leadership to the most up-to-date voter, preferring a different one than in the last attempt. A leader
-     * with a full disk can still commit entries that the followers have written, but cannot apply them or respond to
-     * clients.
+     * Transfers leadership to the most up-to-date voter. If possible, it chooses a different voter than in the last
+     * attempt. A leader with a full disk can still commit entries that the followers have written, but cannot apply
+     * them or respond to clients.
      */
     private void handOver() {
         if (raw.role() != Role.LEADER) {
@@ -500,7 +503,7 @@ public final class RaftNode {
             raw.applied(entries);
         }
         boolean changes = entries.stream().anyMatch(entry -> entry.change() != null);
-        // Only with SAFE reads, because a voter that campaigns early could violate a lease.
+        // This test hook applies only with SAFE reads, because a voter that campaigns early could violate a lease.
         if (failure == null
                 && changes
                 && config.readOption() == ReadOption.SAFE
@@ -545,14 +548,20 @@ public final class RaftNode {
         }
     }
 
-    /** Switches to a new address book, in which this node's ID may belong to this node or to another incarnation. */
+    /**
+     * Switches to a new address book, and checks whether this node's ID in it refers to this node or to another
+     * incarnation.
+     */
     private void meet(AddressBook members) {
         contradicting.forget(id -> incarnation(addresses, id) != incarnation(members, id));
         addresses = members;
         decideOnCampaigns();
     }
 
-    /** Allows campaigns only if this node is the member with its ID and has disk space to persist its vote. */
+    /**
+     * Allows campaigns only if this node's ID in the membership refers to this incarnation, and the disk has space to
+     * persist a vote.
+     */
     private void decideOnCampaigns() {
         raw.setItself(!isStranger(identity) && !diskFull);
     }
@@ -679,14 +688,14 @@ public final class RaftNode {
         return log.snapshot().index();
     }
 
-    /** Returns the number of messages received with an old term. At most, such a message causes a rejection. */
+    /** Returns the number of messages received with an old term. The node either ignores or rejects such a message. */
     public long staleMessages() {
         return staleMessages;
     }
 
     /**
-     * Returns the number of messages dropped because they were addressed to another node, or came from a non-member as
-     * a response, or came from a member that contradicts the log.
+     * Returns the number of dropped messages of three kinds: messages addressed to another node, responses from
+     * non-members, and messages from a member that contradicts this node's log.
      */
     public long foreignMessages() {
         return foreignMessages;
@@ -747,9 +756,10 @@ public final class RaftNode {
      * Whether a message from this sender may be passed to {@link #receive}. The code that delivers messages must check
      * this.
      *
-     * <p>A sender may have the ID of a member but a different incarnation than the address book. It may have replaced
-     * the member in entries that this node has not received yet, or it may have lost the member's votes and log. Its
-     * requests are therefore handled like those of any node, but its responses are ignored.
+     * <p>A sender may have the ID of a member but a different incarnation than the one in the address book. The sender
+     * may have replaced the member through entries that this node has not received yet, or it may be the member's node
+     * after losing its votes and log. Its requests are therefore handled like those of any node, but its responses are
+     * ignored.
      */
     public boolean mayReceive(Identity sender, Message message) {
         return sender.clusterId() == identity.clusterId() && (!message.isResponse() || !isStranger(sender));
@@ -773,7 +783,7 @@ public final class RaftNode {
         return contact == null ? 0 : contact.incarnation();
     }
 
-    /** Returns the latest vote or acknowledgement that this node remembers from another node. */
+    /** Returns the latest vote or acknowledgement that this node has recorded from the given node. */
     public Promised promisedBy(Identity other) {
         return promises.by(other);
     }
@@ -798,14 +808,14 @@ public final class RaftNode {
     }
 
     /**
-     * Reports this node's durable state to the members other than the leader, if the state has changed or was last
-     * reported an election timeout ago. Hosts that check a node's earlier promises before starting it should call this
-     * on every tick. Otherwise, only leaders learn the state of followers and no node learns the leader's, so a
-     * rolled-back disk is detected less often.
+     * Reports this node's durable state to all other members except the leader. The report is sent only if the state
+     * has changed, or if an election timeout has passed since the last report. A host should call this on every tick if
+     * it checks a node's disk against the node's earlier promises at startup. Otherwise, only leaders learn the state
+     * of followers and no node learns the leader's, so a rolled-back disk is detected less often.
      */
     public void promise() {
         Promised now = new Promised(durableTerm, durableCommit());
-        boolean isOverwritten = log.termAt(now.index()) != raw.termAt(now.index()); // by a write in progress
+        boolean isOverwritten = log.termAt(now.index()) != raw.termAt(now.index()); // by a pending write
         boolean isTold = now.equals(told) && ++toldTicks < config.electionTicks();
         // Without a known leader, stay silent: the previous leader would mistake the report for a follower's response.
         if (failure != null || raw.leader() == null || isOverwritten || isTold) {

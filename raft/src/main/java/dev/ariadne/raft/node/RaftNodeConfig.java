@@ -15,8 +15,9 @@ import dev.ariadne.raft.storage.WalOptions;
  * @param electionTicks see {@link RaftConfig}, which also describes the next six parameters
  * @param limits see {@link RaftConfig}
  * @param snapshotEveryEntries the number of applied entries after which the node takes a snapshot
- * @param snapshotEveryBytes the size of applied entries after which the node takes a snapshot, if that is reached
- *     first. It bounds the log regardless of the entry size. Use {@code Long.MAX_VALUE} to count only entries.
+ * @param snapshotEveryBytes the total size of applied entries after which the node takes a snapshot, even if it has
+ *     applied fewer than {@code snapshotEveryEntries} entries. This limit bounds the log regardless of the entry size.
+ *     Use {@code Long.MAX_VALUE} to count only entries.
  * @param catchUpEntries the number of entries kept in the log after a snapshot has covered them, so that a slightly
  *     lagging follower does not need the snapshot. Their size is limited to half of {@code snapshotEveryBytes}.
  * @param chunkBytes the number of bytes of a snapshot file per message

@@ -61,7 +61,7 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Drops the transfers from other terms. Sending their chunks would claim a leadership that this node may have lost.
+     * Drops the transfers from other terms. This node may no longer be the leader, so it must not send their chunks.
      */
     void keepOnly(long term) {
         transfers.values().removeIf(transfer -> transfer.term() != term);

@@ -50,10 +50,10 @@ import org.jspecify.annotations.Nullable;
  * writes in a batch become one append with one sync. Group commit therefore needs no timer.
  *
  * <p>If the disk is full, the write waits, and later jobs wait behind it in order. Jobs that need no space and may free
- * some still run. A snapshot does not wait for space, and is abandoned instead.
+ * some still run. A snapshot that runs out of space is abandoned instead of waiting.
  */
 final class StorageWorker {
-    /** The number of snapshot pieces that are written before log writes get another turn. */
+    /** The number of snapshot pieces that the worker writes at a time, before it handles waiting log writes. */
     private static final int SLICE_PIECES = 16;
 
     private final Disk disk;
@@ -68,15 +68,21 @@ final class StorageWorker {
     private @Nullable SnapshotWriter writer;
     private @Nullable Iterator<Bytes> remaining;
 
-    /** Snapshots from a leader. A complete snapshot stays here until it is installed or dropped. */
+    /**
+     * The receivers of snapshots from a leader. A complete snapshot stays in this map until it is installed or dropped.
+     */
     private final Map<EntryId, SnapshotReceiver> receivers = new TreeMap<>();
 
     /**
-     * Pending jobs, in order. Invariant: empty between batches, unless the first job is a write that waits for space.
+     * Pending jobs, in order. Invariant: the queue is empty between batches, unless the first job is a write that waits
+     * for space.
      */
     private final Deque<StorageJob> queue = new ArrayDeque<>();
 
-    /** The snapshot last sent to a follower. It stays open so that it is verified once for all of its chunks. */
+    /**
+     * The snapshot last sent to a follower. It stays open so that the file is verified only once and not again for each
+     * chunk.
+     */
     private @Nullable SnapshotFile sending;
 
     private boolean failed;
@@ -194,7 +200,10 @@ final class StorageWorker {
         }
     }
 
-    /** Appends entries as the log does: existing entries from the first new index on are replaced. */
+    /**
+     * Appends {@code added} to {@code entries}. As in the log, existing entries at or after the first new index are
+     * replaced.
+     */
     private static void replaceFrom(List<Entry> entries, List<Entry> added) {
         if (!added.isEmpty() && !entries.isEmpty()) {
             long kept = Math.max(0, added.get(0).index() - entries.get(0).index());

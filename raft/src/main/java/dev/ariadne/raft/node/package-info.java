@@ -4,18 +4,19 @@
  * <p>{@link dev.ariadne.raft.node.RaftNode} runs on the host's event loop. The host passes it messages, proposals and
  * the time, and calls {@code flush} after each batch. A separate actor, the storage worker, owns the disk. The two
  * exchange only immutable jobs and results, so a sync never delays a message. The ordinary messages of a
- * {@link dev.ariadne.raft.core.Ready} are sent immediately. Its promises travel to the worker with the write, and are
- * sent when the result comes back. Writes that queue up while the disk is busy become one append with one sync. The
- * state machine runs on the loop, and applies only entries that are durable on this node.
+ * {@link dev.ariadne.raft.core.Ready} are sent immediately. Its promises (votes, vote requests and acknowledgements)
+ * are passed to the worker together with the write, and are sent when the worker reports that the write is durable.
+ * Writes that queue up while the disk is busy become one append with one sync. The state machine runs on the loop, and
+ * applies only entries that are durable on this node.
  *
  * <p>Every start is a recovery. The node restores its snapshot, and then applies log entries as it learns that they are
  * committed. A disk that was never formatted is rejected.
  *
  * <p>Unlike in §7, snapshot files are transferred outside the core, one chunk at a time. Each response requests the
  * next chunk, and a chunk without a response is resent. The receiver writes a temporary file and verifies it. Only then
- * does it notify the core, which acts as if the snapshot had arrived in one message. An interrupted or corrupt transfer
- * restarts from the first byte. A local snapshot is taken from an immutable view of the state and written in slices,
- * with log writes in between.
+ * does the receiver notify the core, which acts as if the snapshot had arrived in one message. An interrupted or
+ * corrupt transfer restarts from the first byte. A local snapshot is taken from an immutable view of the state and
+ * written in slices, with log writes in between.
  *
  * <p>The members and their addresses are stored in the log, from the first entry on, and in snapshots. A node therefore
  * needs no configuration except its own identity. A membership change takes effect when it is applied.
@@ -23,7 +24,7 @@
  * different disk does not have that member's votes and entries.
  *
  * <p>With etcd-raft, the application implements all of this. It must report lost snapshots itself and store the
- * addresses of members elsewhere, and the initial configuration is in the log only if the application put it there.
+ * addresses of members elsewhere. The initial configuration is in the log only if the application put it there.
  */
 @NullMarked
 package dev.ariadne.raft.node;

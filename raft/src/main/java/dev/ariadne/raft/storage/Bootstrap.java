@@ -39,8 +39,8 @@ public final class Bootstrap {
      * Formats the disk for a new node. Formatting is atomic: if a crash leaves the disk unformatted, call this method
      * again.
      *
-     * @param first the initial voters, which must be the same on each of them; empty for a node that joins an existing
-     *     cluster
+     * @param first the initial voters, which must be listed identically on all of these voters; empty for a node that
+     *     joins an existing cluster
      * @throws IOException if the disk is not empty
      */
     public static void format(Disk disk, Identity identity, AddressBook first) throws IOException {
@@ -59,8 +59,8 @@ public final class Bootstrap {
      * Formats the disk for a node of a new cluster that starts from a snapshot of another cluster. If a crash
      * interrupts this method before the disk is formatted, the disk is unusable until it is emptied manually.
      *
-     * @param snapshot metadata that lists the initial members of the new cluster. It must be the same on each of them,
-     *     as must {@code pieces}.
+     * @param snapshot metadata that lists the initial members of the new cluster. The metadata and {@code pieces} must
+     *     be the same on all of these members.
      * @throws IOException if the disk is not empty
      */
     public static void restore(Disk disk, Identity identity, Snapshot snapshot, Iterator<Bytes> pieces)

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ensures that a directory has only one owner. A lock on a file in the directory excludes other processes. The
- * operating system releases that lock as soon as this process closes any descriptor of the file. Within the process,
- * locked directories are therefore tracked in a set, and the lock file of a directory in that set is never opened
- * again.
+ * operating system releases that lock as soon as this process closes any descriptor of the file. This class therefore
+ * also tracks the directories that this process has locked, and never opens the lock file of such a directory a second
+ * time.
  */
 @Internal
 public final class DirectoryLock implements Closeable {
@@ -29,7 +29,10 @@ public final class DirectoryLock implements Closeable {
 
     private final Path directory;
 
-    /** Holds the lock while it is open. Null for a shared lock on a directory that has no lock file. */
+    /**
+     * The lock file, which holds the lock as long as it is open. Null if this is a shared lock on a directory that has
+     * no lock file.
+     */
     private final @Nullable FileChannel file;
 
     private DirectoryLock(Path directory, @Nullable FileChannel file) {
@@ -37,7 +40,10 @@ public final class DirectoryLock implements Closeable {
         this.file = file;
     }
 
-    /** @throws IOException if the directory is already locked; the message states whether by this process or another */
+    /**
+     * @throws IOException if the directory is already locked; the message states whether this process or another one
+     *     holds the lock
+     */
     static DirectoryLock take(Path directory) throws IOException {
         return take(directory, false);
     }

@@ -14,7 +14,8 @@ final class DiskFullDetector {
     private static final String ALWAYS_FULL = "/dev/full";
 
     /**
-     * The messages for a full disk or an exceeded quota. No device produces the quota message, so it is listed here.
+     * The messages for a full disk or an exceeded quota. The quota message cannot be learned by writing to a device, so
+     * it is hard-coded here.
      */
     private static final Set<String> WORDS = words(
             "No space left on device",

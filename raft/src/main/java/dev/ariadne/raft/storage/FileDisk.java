@@ -37,8 +37,8 @@ public final class FileDisk implements Disk, Closeable {
 
     /**
      * Preallocation writes one page at a time. After a larger write, the kernel caches the data in larger units. A sync
-     * after a small append must then process a whole unit, which takes longer, and the process is charged for writing
-     * all of it.
+     * after a small append must then process a whole unit. That takes longer, and the kernel counts the whole unit as
+     * written by this process.
      */
     private static final int PAGE_BYTES = 4 << 10;
 
@@ -48,7 +48,7 @@ public final class FileDisk implements Disk, Closeable {
      */
     private static final int UNSYNCED_BYTES_MAX = 1 << 20;
 
-    /** A file is treated as a log once it has grown and been synced this many times. */
+    /** A file is treated as a log, and is therefore preallocated, once this many syncs have each followed an append. */
     private static final int GROWTHS_MIN = 2;
 
     private final Path directory;
@@ -86,7 +86,7 @@ public final class FileDisk implements Disk, Closeable {
     public DiskFile create(String name) throws IOException {
         Path path = path(name);
         for (ChannelFile file : openFiles) {
-            // A file that has a successor must not end in preallocated zeros.
+            // Only the newest file may end in preallocated zeros, so trim the open files before creating another.
             file.trim();
         }
         try {
@@ -201,10 +201,10 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     /**
-     * An open file. A file that grows by synced appends, as a log does, is preallocated with zeros, so that most syncs
-     * write only data and not a new length as well. The preallocated space is not visible through {@link DiskFile}. It
-     * is truncated before another file is created and when this file is closed. If the process ends before that, the
-     * file ends in zeros.
+     * An open file. If the file grows by synced appends, as a log does, it is extended with zeros in advance. Most
+     * syncs then write only data, and need not update the file length. The preallocated space is not visible through
+     * {@link DiskFile}. That space is released before another file is created, and when this file is closed. If the
+     * process ends before that, the file ends in zeros.
      */
     private final class ChannelFile implements DiskFile {
         private final Path path;

@@ -50,8 +50,8 @@ public final class FileErrors {
     }
 
     /**
-     * Names the path that denies access: an ancestor directory, the file, or the directory in which it was to be
-     * created.
+     * Names the path that denies access. That is an ancestor directory, the file itself, or the directory in which the
+     * file was to be created.
      */
     private static String denied(Path file) {
         Path at = file.toAbsolutePath().normalize();

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  *
  * The checksums cover the location of the frame: the salt identifies the file, and the offset is the position in that
  * file. Neither zeros nor data left by another write can therefore be mistaken for a frame. The length has its own
- * checksum because it locates the next frame even if the payload is corrupt.
+ * checksum so that a reader can still find the next frame if the payload is corrupt.
  */
 final class FrameFormat {
     static final int HEADER_BYTES = 12;

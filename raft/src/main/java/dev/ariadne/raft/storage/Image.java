@@ -70,8 +70,8 @@ public record Image(Identity identity, HardState hardState, Snapshot snapshot, E
     }
 
     /**
-     * Raises the term and the commit index to match the snapshot. Power may have failed after a snapshot of a later
-     * term was installed, but before its term and commit index were logged.
+     * Raises the term and the commit index to match the snapshot. This is needed if power failed after a snapshot of a
+     * later term was installed, but before that term and commit index were written to the log.
      */
     private static HardState raise(HardState state, long term, long commit) {
         boolean isLater = term > state.term();

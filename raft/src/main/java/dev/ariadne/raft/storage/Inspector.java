@@ -26,7 +26,7 @@ public final class Inspector {
     public Image inspect(Disk disk) throws IOException {
         List<String> files = disk.list();
         LogReplay last = replay;
-        replay = null; // unusable if the following code throws
+        replay = null; // the old replay is unusable if the following code throws
         LogReplay next = last != null && last.goOn(disk, files) ? last : Recovered.replay(disk, files);
         Image image = Image.of(next, readNewest(disk, files, next.header().identity()));
         replay = next;

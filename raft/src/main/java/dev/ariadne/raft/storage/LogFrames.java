@@ -47,7 +47,8 @@ public final class LogFrames {
     }
 
     /**
-     * The rest of a segment that does not start with a valid frame: a torn write after a power failure, or corruption.
+     * The rest of a segment, from a position at which there is no valid frame. The cause is either a write that a power
+     * failure tore, or corruption.
      */
     public record Unreadable(String file, long offset, long bytes, String reason) implements Found {}
 

@@ -39,8 +39,8 @@ final class LogReplay {
 
     /**
      * Replays the segments after the last gap in the sequence numbers. There must be at least one segment. The caller
-     * checks that the snapshot covers the gap. If it does, the gap comes from a compaction in which only some deletions
-     * became durable.
+     * checks that the snapshot covers the entries in the gap. If it does, the gap was left by a compaction of which
+     * only some file deletions became durable.
      */
     static LogReplay of(Disk disk, List<String> files) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
@@ -223,8 +223,8 @@ final class LogReplay {
 
     /**
      * Rejects a bad frame unless a power failure can explain it. Each frame is synced before the next frame is written,
-     * and each segment before the next segment. So only the very last frame can be torn, and some of its bytes must be
-     * missing.
+     * and each segment before the next segment. A power failure can therefore tear only the very last frame, and a torn
+     * frame must have missing bytes.
      *
      * @param length the payload length from the header, or -1 if the header itself is invalid
      */
@@ -249,7 +249,10 @@ final class LogReplay {
         }
     }
 
-    /** Returns the length without trailing zeros. Those bytes were never written, for example preallocated space. */
+    /**
+     * Returns the length without trailing zeros. Trailing zeros are treated as space that was never written, such as
+     * preallocated space.
+     */
     private static int written(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] == 0) {
@@ -270,8 +273,9 @@ final class LogReplay {
     }
 
     /**
-     * Whether a sector of the frame was not written completely, so that its last byte is zero or beyond the end of the
-     * file. A complete sector that happens to end in zero is indistinguishable from that.
+     * Whether a sector of the frame looks incompletely written, because the sector's last byte is zero or lies beyond
+     * the end of the file. A complete sector that happens to end in zero cannot be distinguished from an incomplete
+     * one.
      */
     private static boolean lacksBytes(byte[] bytes, int at, long end) {
         if (end > bytes.length || end - at < FrameFormat.HEADER_BYTES) {
@@ -313,8 +317,8 @@ final class LogReplay {
         }
         entries.subList((int) Math.max(0, kept), entries.size()).clear();
         if (kept < 0) {
-            // The entry overwrites one from a deleted segment, possibly of a later term. The snapshot covers the
-            // entries before it.
+            // The entry overwrites an entry from a deleted segment, which may have had a later term. The snapshot
+            // covers all earlier entries.
             before = entry.id();
         } else if (entry.term() < last().term()) {
             throw misplaced(name, at, entry);

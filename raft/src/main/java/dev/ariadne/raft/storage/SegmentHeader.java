@@ -8,7 +8,8 @@ import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.log.EntryId;
 
 /**
- * The first frame of a segment. It lets recovery start at this segment after the earlier ones have been deleted.
+ * The first frame of a segment. With this header, recovery can start at this segment if the earlier segments have been
+ * deleted.
  *
  * @param isReset whether the log is empty after {@code before}, regardless of the contents of earlier segments
  * @param before the last entry of the log when the segment was created

@@ -44,7 +44,8 @@ public final class Wal implements Closeable {
     private long end;
 
     /**
-     * Invariant: the term and the vote are durable. The commit index may be ahead of the disk, but never of the log.
+     * The current hard state. Invariant: the term and the vote are durable. The commit index may be higher than the one
+     * on disk, but never exceeds the last index of the log.
      */
     private HardState state;
 
@@ -95,9 +96,9 @@ public final class Wal implements Closeable {
      * Appends entries and makes them durable atomically with the hard state. Existing entries from the first new index
      * on are overwritten.
      *
-     * <p>If only the commit index changed, it is written with the next frame to save a sync. The exception is a commit
-     * index that commits a membership change. A node that lost such an update would request votes from members that may
-     * no longer exist.
+     * <p>If only the commit index changed, it is written with the next frame to save a sync. A commit index that
+     * commits a membership change is written immediately, because a node that lost such an update would request votes
+     * from members that may no longer exist.
      *
      * @param next the hard state after the append, or null if it has not changed
      * @param entries entries with consecutive indexes, all above the commit index
@@ -125,8 +126,8 @@ public final class Wal implements Closeable {
 
     /**
      * Empties the log after the leader has sent a snapshot. The log is then committed up to {@code snapshot} and
-     * continues after it. The snapshot must already be durable, and a hard state with its commit index must be appended
-     * only after this call. {@link #compact} deletes the obsolete files.
+     * continues after it. The snapshot must already be durable. The caller must not append a hard state with the
+     * snapshot's commit index before this call. {@link #compact} deletes the obsolete files.
      *
      * @throws DiskFullException if the disk is full; the log is unchanged
      */
@@ -226,7 +227,7 @@ public final class Wal implements Closeable {
         }
         long start = entries.get(0).index();
         checkArgument(start > state.commit(), "entry %s cannot be overwritten, %s is committed", start, state.commit());
-        // The term of the entry before an overwritten one is not known here.
+        // If the append overwrites entries, the term of the preceding entry is not known here, so use term zero.
         EntryId previous = start <= last.index() ? new EntryId(0, start - 1) : last;
         for (Entry entry : entries) {
             boolean follows = entry.index() == previous.index() + 1 && entry.term() >= previous.term();

@@ -20,7 +20,7 @@
  *   <li>A file gets its final name only after its contents are synced, and is relied on only after the directory is
  *       synced.
  *   <li>Each append is one frame, which is synced before the next is written. A power failure can therefore tear only
- *       the last frame, and leaves the end of one of its sectors zero or missing. Recovery rejects any other
+ *       the last frame. In a torn frame, the end of at least one sector is zero or missing. Recovery rejects any other
  *       corruption, and never skips or truncates it.
  *   <li>A failed write or sync is never retried. The log becomes unusable, and the node must restart and recover. The
  *       only exception is a write that fails on a full disk before any sync, which is undone and may be retried.
@@ -32,10 +32,11 @@
  * data that was never written. On a file system that can expose stale data instead (ext4 with {@code data=writeback}),
  * recovery may reject a torn frame that it could have truncated.
  *
- * <p>There are limits. A synced last frame that lost a sector, or that is corrupt and has a sector ending in zero, is
- * indistinguishable from a frame that was never synced. The loss of the whole last segment also goes unnoticed.
- * Detecting either requires the logs of other nodes. Recovery does not repair corruption: a node whose disk is rejected
- * must be wiped, formatted with a new incarnation, and added in place of the old member.
+ * <p>Recovery cannot detect every loss. If the last frame was synced but later lost a sector, it looks like a frame
+ * that was never synced. So does a corrupt last frame in which a sector ends in zero. The loss of the whole last
+ * segment also goes unnoticed. Detecting these losses requires the logs of other nodes. Recovery does not repair
+ * corruption: a node whose disk is rejected must be wiped, formatted with a new incarnation, and added in place of the
+ * old member.
  */
 @NullMarked
 package dev.ariadne.raft.storage;

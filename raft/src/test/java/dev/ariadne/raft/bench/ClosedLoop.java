@@ -15,7 +15,10 @@ final class ClosedLoop {
 
     /** A replicated log under load. */
     interface Cluster extends AutoCloseable {
-        /** Proposes an entry to the leader, from any thread. The loop is notified when the leader has applied it. */
+        /**
+         * Proposes an entry to the leader, from any thread. The {@link ClosedLoop} is notified when the leader has
+         * applied the entry.
+         */
         void propose();
 
         @Override

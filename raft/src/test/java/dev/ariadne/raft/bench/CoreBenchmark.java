@@ -45,7 +45,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class CoreBenchmark {
     private static final int PROPOSALS = 1 << 10;
 
-    /** The log length at which its older half is compacted. */
+    /** When the log reaches this length, its older half is compacted. */
     private static final int LOG_ENTRIES_MAX = 1 << 14;
 
     /** A core with its log. */

@@ -22,7 +22,10 @@ public final class Fuzz {
 
     private static final int INPUTS_DEFAULT = 3_000;
 
-    /** Generous, because the test process may be paused for a long time, whereas a real hang never ends. */
+    /**
+     * The time limit for one input. It is generous because the test process may be paused for a long time, and a real
+     * hang exceeds any limit.
+     */
     private static final long NANOS_MAX = 10_000_000_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -59,8 +62,8 @@ public final class Fuzz {
     }
 
     /**
-     * Mutates valid inputs. About half of them are then sealed with correct checksums, to reach the code behind the
-     * checks.
+     * Mutates valid inputs. About half of the mutated inputs are then given correct checksums by {@code seal}, so that
+     * they reach the code after the checksum verification.
      */
     public void run(List<byte[]> valid, UnaryOperator<byte[]> seal, Parser<byte[]> parser) throws Exception {
         Source<byte[]> source = random -> {

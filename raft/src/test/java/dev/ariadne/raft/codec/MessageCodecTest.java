@@ -142,7 +142,10 @@ class MessageCodecTest {
         return frame;
     }
 
-    /** Iterates over the sealed type, so that a message kind without a codec fails these tests. */
+    /**
+     * Returns one message of each kind. The kinds come from the sealed type, so that a message kind without a codec
+     * fails these tests.
+     */
     static List<Message> oneOfEachKind(RandomGenerator random) throws Exception {
         List<Message> messages = new ArrayList<>();
         for (Class<?> kind : Message.class.getPermittedSubclasses()) {

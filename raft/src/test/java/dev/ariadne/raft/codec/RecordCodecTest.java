@@ -106,7 +106,9 @@ class RecordCodecTest {
         return book;
     }
 
-    /** Encodes a declared count, followed by contacts with empty addresses of 20 bytes each. */
+    /**
+     * Encodes the given count, followed by one contact per ID. Each contact has an empty address and takes 20 bytes.
+     */
     private static ByteWriter contacts(int count, long... ids) {
         ByteWriter out = new ByteWriter().int32(count);
         for (long id : ids) {

@@ -17,7 +17,9 @@ final class EventFormat {
     /** A log line with etcd's level for it. */
     record Line(Level level, String text) {}
 
-    /** The log levels in ascending order. A line is printed if its level is at least the current one. */
+    /**
+     * The log levels in ascending order. A line is printed if its level is at least the level that the script has set.
+     */
     enum Level {
         DEBUG,
         INFO,

@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in etcd's form: one record for all message types, most of which leave most fields empty. It also represents
- * the messages between a node and its storage threads. It is used for printing, and carries the original for delivery.
+ * A message in etcd's form: one record for all message types, most of which leave most fields empty. This record also
+ * represents the messages between a node and its storage threads. Its fields are used for printing, and it carries the
+ * original object for delivery.
  *
  * @param from the name of a node or a thread
  * @param original the object to deliver: a {@code Message} between nodes, or the work or result of a storage thread

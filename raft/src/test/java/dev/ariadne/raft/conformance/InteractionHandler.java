@@ -105,7 +105,7 @@ final class InteractionHandler implements DataDriven.Handler {
         return nodes.get(Integer.parseInt(id) - 1);
     }
 
-    /** The nodes that the directive names, or all. */
+    /** Returns the nodes that the directive names, or all nodes if it names none. */
     private List<ScriptedNode> nodes(Directive d) {
         List<ScriptedNode> named = new ArrayList<>();
         for (Directive.Argument argument : d.arguments()) {

@@ -6,7 +6,7 @@ import dev.ariadne.raft.log.MemoryLog;
 import dev.ariadne.raft.log.Snapshot;
 import java.util.List;
 
-/** The log of a node in a script. Its snapshot is always the latest that the state machine could produce. */
+/** The log of a node in a script. Its snapshot always reflects the last entry that the state machine has applied. */
 final class ScriptedStorage implements LogStorage {
     private final MemoryLog log;
     private Snapshot newest;

@@ -47,7 +47,7 @@ final class ChaosRun {
     private final int restarts;
     private final int lag;
 
-    /** Storage acknowledgements are delivered with a probability of 1 in 2^ackDelay at each opportunity. */
+    /** At each opportunity, pending storage acknowledgements are delivered with a probability of 1 in 2^ackDelay. */
     private int ackDelay;
 
     private long proposals;

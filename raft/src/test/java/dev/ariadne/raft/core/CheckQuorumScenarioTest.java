@@ -250,8 +250,8 @@ class CheckQuorumScenarioTest {
     }
 
     /**
-     * Node 1 leads and has an entry that node 3 lacks. Node 3 gained two terms while isolated without PreVote, and now
-     * has PreVote enabled.
+     * Node 1 leads and has an entry that node 3 lacks. Node 3 raised its term by two while it was isolated and had
+     * PreVote disabled. It now has PreVote enabled.
      */
     private static Cluster migration() {
         Cluster cluster = new Cluster(3, id -> Cluster.config(id, true, false, ReadOption.SAFE, Limits.NONE));

@@ -27,8 +27,8 @@ class ElectionScenarioTest {
     // ---- election outcomes
 
     /**
-     * {@code logs} gives the log of node 2, node 3 and so on. Node 1 has an empty log, and starts in the last term of
-     * any log.
+     * {@code logs} gives the log of node 2, node 3 and so on. Node 1 has an empty log, and starts in the highest term
+     * that occurs in any of the logs.
      */
     @ParameterizedTest(name = "{0} replicas, {1} of them isolated, logs {2}, PreVote {3}")
     @CsvSource({

@@ -63,7 +63,8 @@ class ElectionTest {
         nodes.take();
         Status before = member.raw.status();
         for (Message message : ofTerm(before.hardState().term() - 1)) {
-            // With PreVote, a stale leader gets a response, or it would never learn of the newer term.
+            // With PreVote, a stale leader gets a response. Without that response, it would never learn of the newer
+            // term.
             boolean tells =
                     role == Role.PRE_CANDIDATE && (message instanceof AppendEntries || message instanceof Heartbeat);
             Message answer = new AppendEntriesResponse(ONE, TWO, 4, true, 0, EntryId.ZERO);
@@ -72,7 +73,7 @@ class ElectionTest {
         }
     }
 
-    /** Returns a cluster in which a node can have the role. */
+    /** Returns a cluster whose configuration allows the given role. */
     private static Cluster clusterOf(Role role) {
         boolean preVote = role == Role.PRE_CANDIDATE;
         return new Cluster(3, id -> Cluster.config(id, preVote, false, ReadOption.SAFE, RaftConfig.Limits.NONE));
@@ -342,7 +343,7 @@ class ElectionTest {
         return ticks;
     }
 
-    /** Puts the member into the role. A candidate or leader is in its next term. */
+    /** Puts the member into the role. Becoming a candidate or a leader increments its term. */
     private static void bring(Cluster.Member member, Role role) {
         if (role != Role.FOLLOWER) {
             member.raw.campaign();
@@ -356,7 +357,8 @@ class ElectionTest {
     }
 
     /**
-     * Returns one message from node 2 to node 1 of each kind that the core accepts and that does not start a campaign.
+     * Returns one message of each kind, sent from node 2 to node 1. It omits the kinds that the core does not accept or
+     * that start a campaign.
      */
     private static List<Message> ofTerm(long term) {
         return List.of(

@@ -119,7 +119,7 @@ class FlowControlTest {
             leader.raw.propose(Bytes.wrap(new byte[10]));
         }
         nodes.drain(leader);
-        assertThat(indexes(to(TWO, nodes))).containsExactly(2L, 3L, 4L, 5L); // the fourth reaches 35
+        assertThat(indexes(to(TWO, nodes))).containsExactly(2L, 3L, 4L, 5L); // the fourth fills the 35-byte window
         nodes.deliver(accepted(2));
         assertThat(indexes(to(TWO, nodes))).containsExactly(6L);
     }

@@ -60,8 +60,8 @@ class PaperSection5TwinTest {
         }
         long ownLast = log.length == 0 ? 0 : log[log.length - 1];
         boolean upToDate = last.term() > ownLast || (last.term() == ownLast && last.index() >= log.length);
-        // The paper does not specify whether a node votes once it follows a leader of the term. This library then votes
-        // for no new candidate.
+        // The paper does not specify whether a node votes once it knows the leader of the term. In this library, such a
+        // node does not vote for a new candidate.
         boolean free = term > 3 || TWO.equals(vote) || (vote == null && !hasLeader);
         boolean granted = term >= 3 && free && upToDate;
         List<Message> answers = nodes.answers(new RequestVote(TWO, ONE, term, last, Campaign.ELECTION));
@@ -108,8 +108,8 @@ class PaperSection5TwinTest {
      */
     private static long[] append(long[] own, int commit, long[] leaders, int prev, int to) {
         boolean refused = prev > own.length || (prev > 0 && own[prev - 1] != leaders[prev - 1]);
-        // A message that starts below the commit index is not examined. The response reports the commit index as
-        // matching.
+        // The follower does not examine a message that starts below its commit index. It responds that the logs match
+        // up to the commit index.
         boolean late = prev < commit;
         long[] then = own;
         for (int i = prev; i < to && !refused && !late; i++) {
@@ -157,8 +157,8 @@ class PaperSection5TwinTest {
     // ---- §5.4.2: commitment
 
     /**
-     * The leader of term 3 has any log from earlier terms, plus two entries of its own. Two or three followers
-     * acknowledge.
+     * The leader of term 3 has an arbitrary log from earlier terms, plus two entries of its own. Two or three followers
+     * send acknowledgements.
      */
     @Test
     void leader_commits_exactly_as_the_paper_specifies() {

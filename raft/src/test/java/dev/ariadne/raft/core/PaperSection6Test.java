@@ -191,8 +191,8 @@ class PaperSection6Test {
     }
 
     /**
-     * Whether the set has a node from each half. With node 1, which is in both halves, that is a majority of each.
-     * Nodes 2 and 3 are in the incoming half.
+     * Whether the set has a node from each half. Together with node 1, which is in both halves, such a set is a
+     * majority of each half. Nodes 2 and 3 are in the incoming half.
      */
     private static boolean oneOfEither(int set) {
         return (set & 3) > 0 && (set >> 2) > 0;

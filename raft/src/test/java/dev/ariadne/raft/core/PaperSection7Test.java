@@ -45,7 +45,10 @@ class PaperSection7Test {
                 .allSatisfy(member -> assertThat(member.events).noneMatch(RaftEvent.Restored.class::isInstance));
     }
 
-    /** The follower has two entries. A leader that still knows the term of the second can continue from there. */
+    /**
+     * The follower has two entries. If the leader still knows the term of the second entry, it can continue from there
+     * without a snapshot.
+     */
     @ParameterizedTest(name = "compacted to {0}")
     @CsvSource({"1, false", "2, false", "3, true", "5, true"})
     void snapshot_is_sent_exactly_if_the_entry_before_next_is_compacted(long compacted, boolean sent) {
@@ -121,7 +124,7 @@ class PaperSection7Test {
         assertThat(cluster.member(1).raw.status().progress().get(TWO).match()).isEqualTo(3);
     }
 
-    /** Sends every snapshot that a leader could have to every log, at every commit index. */
+    /** Tests every combination of a possible leader snapshot, a follower log and a follower commit index. */
     @Test
     void snapshot_replaces_the_log_exactly_if_it_is_beyond_the_commit_index_and_the_log_lacks_its_last_entry() {
         int replaced = 0;

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The library's rules from §8 that {@link ReadIndexTest} does not cover. Deduplicating retried commands is the job of
- * the store.
+ * The rules of §8 that apply to this library and that {@link ReadIndexTest} does not cover. Deduplicating retried
+ * commands is the job of the store.
  */
 class PaperSection8Test {
     private static final Bytes READ = Bytes.utf8("read");

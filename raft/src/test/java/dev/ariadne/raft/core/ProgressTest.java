@@ -106,7 +106,7 @@ class ProgressTest {
     @CsvSource({
         "0, 10, 9, 8, true, 9", // one entry before the rejected probe
         "0, 10, 9, 2, true, 3", // as far back as the hint says
-        "0, 10, 9, 9, true, 9", // but always at least one
+        "0, 10, 9, 9, true, 9", // but always at least one entry back
         "0, 10, 9, 99, true, 9",
         "0, 10, 9, 0, true, 1",
         "5, 10, 9, 2, true, 6", // never below the match index

@@ -180,7 +180,7 @@ class RaftTest {
         cluster.wire.clear();
         cluster.deliver(toTwo);
         leader.step(cluster.wire.poll());
-        assertThat(leader.commit()).isEqualTo(1); // one durable copy, the follower's
+        assertThat(leader.commit()).isEqualTo(1); // only the follower's copy is durable
         cluster.member(1).log.append(ready.entries());
         leader.advance(ready);
         assertThat(leader.commit()).isEqualTo(2);

@@ -120,7 +120,7 @@ class RawNodeScenarioTest {
         assertThat(two.progress()).isEmpty();
     }
 
-    /** A storage may return more bytes than requested. etcd once skipped an entry because of that. */
+    /** A {@link LogStorage} may return more bytes than requested. etcd once skipped an entry because of that. */
     @Test
     void storage_that_exceeds_the_size_limit_causes_no_skipped_or_repeated_entry() {
         MemoryLog disk = new MemoryLog(new Snapshot(EntryId.ZERO, Configuration.of(1)), EntryId.ZERO, List.of());

@@ -161,8 +161,8 @@ class ReplicationScenarioTest {
         }
         cluster.drain(one);
         assertThat(counts(cluster)).isEmpty();
-        assertThat(afterAck(cluster, 1)).containsExactly(2, 2, 2); // 1,000 each
-        assertThat(afterAck(cluster, 7)).containsExactly(2, 2, 1); // 1,000 each, then the first of 5,000
+        assertThat(afterAck(cluster, 1)).containsExactly(2, 2, 2); // 1,000 bytes each
+        assertThat(afterAck(cluster, 7)).containsExactly(2, 2, 1); // 1,000 bytes each, then the first 5,000-byte entry
         assertThat(afterAck(cluster, 12)).containsExactly(1, 1); // 10,000 bytes
         assertThat(afterAck(cluster, 14)).containsExactly(1, 1);
         assertThat(afterAck(cluster, 16)).containsExactly(1, 2, 2); // 9,000 bytes, and three messages

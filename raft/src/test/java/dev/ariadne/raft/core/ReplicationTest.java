@@ -79,7 +79,7 @@ class ReplicationTest {
         "1, 0 0, 0",
         "1, 1 0, 0", // an older entry is not committed just because a majority has it
         "1, 1 1, 0",
-        "1, 2 0, 2", // an entry of the current term is, with all entries before it
+        "1, 2 0, 2", // a current-term entry is committed, with all entries before it
         "1, 2 1, 2",
         "1 2 2, 3 3, 0",
         "1 2 2, 4 0, 4",
@@ -132,7 +132,7 @@ class ReplicationTest {
         assertThat(two.raw.commit()).isEqualTo(3);
     }
 
-    /** The follower has 1/1, 2/2, 2/3 and 4/4, and has committed the first. */
+    /** The follower has the entries 1/1, 2/2, 2/3 and 4/4 (term/index), and has committed the first. */
     @ParameterizedTest(name = "after {0}/{1}")
     @CsvSource({
         "1, 1, true, 1, 0, 0",
@@ -155,7 +155,7 @@ class ReplicationTest {
         assertThat(cluster.member(2).terms()).containsExactly(1L, 2L, 2L, 4L);
     }
 
-    /** The follower has 1/1 and 2/2. */
+    /** The follower has the entries 1/1 and 2/2 (term/index). */
     @ParameterizedTest(name = "entries {1} after {0}")
     @CsvSource({
         "2, 3, 1 2 3", // extends
@@ -219,9 +219,9 @@ class ReplicationTest {
         "1 2 2 5 5 5, 1 2 2 3 3 3 3, 3 6, 2 3", // a whole term of the follower is skipped
         "1 2 2 5 5 5, 1 2 2 3 3 3 3 3 3, 3 6, 2 3", // the follower's log is longer
         "1 2 2 2 5 5, 1 2 2 4, 4 4, 2 4", // the follower's log is shorter
-        "1 1 1 1 1 1, 1 1 1, 1 3, 1 3", // only too short
+        "1 1 1 1 1 1, 1 1 1, 1 3, 1 3", // the follower's log is too short, but has no conflict
         "1 3 3 3 3 3, 1 2 2 2 2 2, 2 6, 1 1", // the leader skips its own term
-        "1 2 2 2 2 2, 1 2 2 3 3 3, 2 3, 2 3", // the follower skips its own
+        "1 2 2 2 2 2, 1 2 2 3 3 3, 2 3, 2 3", // the follower skips its own term
         "2 2 2 2 2 2, 1 1 1 1 1 1, 1 6, 0 0", // nothing in common
         "1 1 3 3 5 5, 1 1 2 2 4 4, 4 6, 3 4", // each term unknown to the other side costs one round trip
         "1 1 1 4 4 4, '', 0 0, 0 0", // an empty log

@@ -70,7 +70,7 @@ final class SafetyOracle {
     /** A committed entry must be the same on all nodes, and durable on a majority. */
     private void committedAt(Cluster.Member member, long index) {
         if (index < member.raw.status().firstIndex()) {
-            return; // came with a snapshot
+            return; // the entry was received as part of a snapshot
         }
         Entry entry = member.raw.entries(index, index + 1).get(0);
         Entry known = committed.putIfAbsent(index, entry);

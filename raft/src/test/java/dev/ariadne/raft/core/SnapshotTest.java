@@ -24,7 +24,7 @@ class SnapshotTest {
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
 
-    /** Covers the first ten of the leader's eleven entries. */
+    /** A snapshot that covers the first ten of the leader's eleven entries. */
     private static final Snapshot TEN = new Snapshot(new EntryId(1, 10), Configuration.of(1, 2, 3));
 
     private final Cluster cluster = new Cluster(3);

@@ -49,7 +49,7 @@ class PendingConnectionsTest {
         assertThat(late.isClosed()).isTrue();
     }
 
-    /** The threads that would serve the connections are never started. */
+    /** In this test, the threads that would serve the connections are never started. */
     @Test
     void connection_counts_as_pending_before_its_thread_starts(@TempDir Path directory) throws IOException {
         Address here = new Address("127.0.0.1", 0);

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rejection hint (§5.3) against its specification, for all short logs. No possible leader log matches the
- * local log above the hint, and some leader log matches it at the hint.
+ * Tests the rejection hint (§5.3) against its specification, for all short logs. The specification has two parts: no
+ * possible leader log matches the local log above the hint, and at least one matches it at the hint.
  */
 class LastAtMostTest {
     private static final int LENGTH_MAX = 4;
@@ -42,8 +42,8 @@ class LastAtMostTest {
 
     /**
      * Returns the highest entry up to {@code index} that the local log shares with any log that has {@code term} at
-     * {@code index}. An entry of an older term at {@code index} itself certainly differs, but is still the hint,
-     * because the leader continues below {@code index} anyway.
+     * {@code index}. There is one exception. If the local entry at {@code index} has an older term, it cannot match,
+     * but it is still returned as the hint, because the leader continues below {@code index} anyway.
      */
     private static EntryId highestAgreement(long[] ours, int index, long term) {
         int highest = ours[index - 1] < term ? index : 0;

@@ -28,7 +28,7 @@ final class Logs {
         return entries;
     }
 
-    /** Returns a log over the storage that applies only durable entries, without a size limit. */
+    /** Returns a log on top of the given storage. The log applies only durable entries and has no size limit. */
     static RaftLog over(MemoryLog disk, long commit) {
         return new RaftLog(disk, commit, Long.MAX_VALUE, false);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MemoryLogTest {
-    /** Entries 3/4, 4/5 and 5/6 after the base 3/3. */
+    /** A log with the entries 3/4, 4/5 and 5/6 (term/index), which follow the base entry 3/3. */
     private final MemoryLog log = new MemoryLog(
             Logs.snapshot(3, 3), new EntryId(3, 3), List.of(Logs.entry(3, 4), Logs.entry(4, 5), Logs.entry(5, 6)));
 

@@ -17,8 +17,8 @@ import net.jqwik.api.Tuple;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the log over a lagging disk with two {@link NaiveLog} models: one for its contents and one for its durable
- * part.
+ * Compares a log whose disk writes are delayed with two {@link NaiveLog} models: one for its contents and one for its
+ * durable part.
  */
 class RaftLogPropertyTest {
     /** One operation. The two numbers range from 0 to 99, and their meaning depends on the kind. */
@@ -82,7 +82,7 @@ class RaftLogPropertyTest {
         final NaiveLog durable = new NaiveLog();
         final Deque<Order> orders = new ArrayDeque<>();
 
-        /** Handed out and not applied yet. */
+        /** The batches of entries that were handed out but are not applied yet. */
         final Deque<List<Entry>> applying = new ArrayDeque<>();
 
         long term = 1;

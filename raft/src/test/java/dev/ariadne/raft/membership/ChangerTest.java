@@ -131,8 +131,8 @@ class ChangerTest {
     }
 
     /**
-     * etcd restores a stored configuration by replaying changes. This library uses it directly, and the results must
-     * agree.
+     * etcd restores a stored configuration by replaying changes. This library uses the stored configuration directly.
+     * Both methods must give the same result.
      */
     @Property(seed = "2", tries = 1_000)
     void changes_lead_to_every_legal_configuration(@ForAll long seed) throws Exception {
@@ -251,7 +251,7 @@ class ChangerTest {
         return all;
     }
 
-    /** Never changes node 1, so that a voter always remains. */
+    /** Returns random changes. They never affect node 1, so that a voter always remains. */
     private static List<Single> random(RandomGenerator random) {
         List<Single> changes = new ArrayList<>();
         int count = 1 + random.nextInt(9);

@@ -284,7 +284,7 @@ final class NodeCluster {
         }
     }
 
-    /** Ticks only the given node until it is the leader. */
+    /** Advances only the given node's clock, until that node is the leader. */
     void elect(long id) {
         for (int i = 0; i < 40 && !replica(id).node.isLeader(); i++) {
             replica(id).tick(1);

@@ -104,8 +104,8 @@ class RaftNodeMembershipTest {
     }
 
     /**
-     * The latest commit index need not be durable, but a node that has a change also has the commit of the previous
-     * change.
+     * The latest commit index need not be durable. But a node that has stored a change has also stored a commit index
+     * that covers the previous change.
      */
     @Test
     void power_failure_undoes_at_most_one_change_and_a_leader_commits_it_again() throws IOException {

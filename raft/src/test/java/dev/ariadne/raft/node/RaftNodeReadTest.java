@@ -177,7 +177,7 @@ class RaftNodeReadTest {
     }
 
     /**
-     * The worst case: a follower's tick comes just after the heartbeat, and each of the leader's ticks as late as
+     * The worst case: a follower's tick comes just after the heartbeat, and each of the leader's ticks comes as late as
      * possible.
      */
     @Test

@@ -40,7 +40,9 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** On a full disk, writes wait in order. Jobs that free space or need none do not wait for them. */
+/**
+ * On a full disk, writes wait in order. Jobs that free space, or that need no space, do not wait behind those writes.
+ */
 class StorageWorkerFullDiskTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Corrupts every byte of a small disk. Recovery must reject the disk, or truncate only the last frame if zeros in it
- * are indistinguishable from unwritten data. Nothing else may be lost or changed.
+ * Corrupts each byte of a small disk in turn. Recovery must reject the disk, except that it may truncate the last frame
+ * if that frame contains zeros that look like unwritten data. Nothing else may be lost or changed.
  */
 class CorruptionTest {
     private static final WalOptions OPTIONS = new WalOptions(450);
@@ -209,7 +209,7 @@ class CorruptionTest {
         assertThat(refusedOrCut(lastSegment, "a repeated frame")).isTrue();
     }
 
-    /** Otherwise a vote would be lost without any other sign of corruption. */
+    /** If recovery accepted such a frame, a vote would be lost without any other sign of corruption. */
     @Test
     void frame_that_overwrites_the_next_frame_is_rejected() throws IOException {
         MemoryDisk votes = StorageScript.formatted();
@@ -270,7 +270,10 @@ class CorruptionTest {
                         "wal-0000000000000001: the frame at byte \\d+ is damaged, and this is not the last segment");
     }
 
-    /** Returns true if recovery rejects the disk or is unaffected. Otherwise it must have truncated the last frame. */
+    /**
+     * Returns true if recovery rejects the disk or is unaffected. Otherwise checks that recovery truncated the last
+     * frame, and returns false.
+     */
     private boolean refusedOrCut(String file, String where) throws IOException {
         try {
             Image image = Recovered.inspect(disk);

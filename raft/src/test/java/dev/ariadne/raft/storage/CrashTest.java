@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CrashTest {
     private static final int RANDOM_OUTCOMES = 6;
 
-    /** A disk after an interrupted script, with the states that it may match: before and after the interrupted step. */
+    /** A disk after an interrupted script. It must match the state either before or after the interrupted step. */
     private record Cut(String where, MemoryDisk disk, List<Ledger> allowed, boolean isComplete) {}
 
     @Test
@@ -82,8 +82,8 @@ class CrashTest {
     }
 
     /**
-     * The state that a node recovers after a failed call must survive a power failure, even though later syncs reported
-     * success.
+     * The state that a node recovers after a failed call must survive a power failure. Successful syncs after the
+     * failed call do not guarantee that by themselves.
      */
     @Test
     void error_at_any_call_fails_the_log_and_loses_no_acknowledged_data() throws IOException {
@@ -208,7 +208,10 @@ class CrashTest {
                 entries);
     }
 
-    /** Returns the disk after a power failure in the m-th call of its recovery, or null if there is no such call. */
+    /**
+     * Returns the disk after a power failure in the m-th call of its recovery, or null if recovery makes fewer than m
+     * calls.
+     */
     private static MemoryDisk cutRecovery(MemoryDisk disk, int m) {
         MemoryDisk copy = disk.afterKill().losingPowerAt(m);
         return succeeds(() -> Recovered.recover(copy, StorageScript.OPTIONS)) ? null : copy;

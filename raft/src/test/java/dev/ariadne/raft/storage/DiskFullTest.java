@@ -82,7 +82,9 @@ class DiskFullTest {
         assertThat(cuts).isGreaterThan(100);
     }
 
-    /** Fails the power at each call of an append on a full disk, and returns the number of calls. */
+    /**
+     * Simulates a power failure at each disk call that an append makes on a full disk, and returns the number of calls.
+     */
     private int losePower(int at, int more) throws IOException {
         for (int n = 1; ; n++) {
             MemoryDisk disk = StorageScript.formatted();

@@ -16,7 +16,10 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Frames with correct checksums that the log never writes, but that a bug or another version could leave behind. */
+/**
+ * Tests frames that have correct checksums but that the log never writes. A bug or another version could leave such
+ * frames behind.
+ */
 class LogReplayTest {
     private static final HardState STATE = new HardState(3, NodeId.of(1), 1);
 

@@ -13,9 +13,9 @@ import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * An in-memory disk that models power failures. After a power failure, each sector and the length of each file keep a
- * prefix of their changes since the last sync, and the directory keeps a prefix of its changes. Data covered by a
- * failed sync is never made durable by a later sync. The disk can also be set to make short transfers and to have
+ * An in-memory disk that models power failures. After a power failure, only a prefix of the unsynced changes survives.
+ * The prefix is chosen separately for each sector, for the length of each file, and for the directory. Data covered by
+ * a failed sync is never made durable by a later sync. The disk can also be set to make short transfers and to have
  * limited space.
  */
 public final class MemoryDisk implements Disk {
@@ -68,7 +68,10 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** A rename. A null {@code from} means a creation, and a null {@code to} a deletion. */
+    /**
+     * A change to the directory. It is a creation if {@code from} is null, a deletion if {@code to} is null, and a
+     * rename otherwise.
+     */
     private record DirectoryChange(String from, String to, Inode inode, boolean inDoubt) {
         void applyTo(Map<String, Inode> names) {
             if (from != null) {
@@ -93,7 +96,7 @@ public final class MemoryDisk implements Disk {
     private int reads;
     private int badRead = -1;
 
-    /** The file of the lost write, and whether it has been written again since. */
+    /** The file whose write was lost. The next field records whether that file has been written again since. */
     private Inode lostIn;
 
     private boolean lostIsFollowed;
@@ -110,7 +113,9 @@ public final class MemoryDisk implements Disk {
         return this;
     }
 
-    /** Corrupts one byte returned by the {@code n}-th read, counting the next as 1. The file is unchanged. */
+    /**
+     * Corrupts one byte returned by the {@code n}-th read from now, where 1 is the next read. The file is unchanged.
+     */
     public MemoryDisk misreadingAt(int n) {
         badRead = reads + n;
         return this;
@@ -120,7 +125,10 @@ public final class MemoryDisk implements Disk {
         return badRead >= 0 && reads >= badRead;
     }
 
-    /** Makes the {@code n}-th write, counting the next as 1, never reach the disk even though syncs succeed. */
+    /**
+     * Loses the {@code n}-th write from now, where 1 is the next write. It never reaches the disk, even though syncs
+     * succeed.
+     */
     public MemoryDisk losingWrite(int n) {
         lostWrite = writes + n;
         return this;
@@ -152,14 +160,16 @@ public final class MemoryDisk implements Disk {
         return calls;
     }
 
-    /** Makes the {@code n}-th call fail, counting the next as 1. */
+    /** Makes the {@code n}-th call from now fail, where 1 is the next call. */
     public MemoryDisk failingAt(int n) {
         faultAt = calls + n;
         fault = Fault.ERROR;
         return this;
     }
 
-    /** Fails the power during the {@code n}-th call. The call takes effect, but throws instead of returning. */
+    /**
+     * Simulates a power failure during the {@code n}-th call. The call takes effect, but throws instead of returning.
+     */
     public MemoryDisk losingPowerAt(int n) {
         faultAt = calls + n;
         fault = Fault.POWER;

@@ -109,8 +109,8 @@ class MisplacedBytesTest {
     }
 
     /**
-     * Returns the disk after selected steps, so that each kind of file exists and each kind of record is the last at
-     * some point.
+     * Returns copies of the disk after selected steps. Each kind of file exists in at least one copy, and each kind of
+     * record is the last record in at least one copy.
      */
     private static List<MemoryDisk> stagesOfTheScript() throws IOException {
         List<MemoryDisk> stages = new ArrayList<>();

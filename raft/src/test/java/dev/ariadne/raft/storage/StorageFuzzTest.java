@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Fuzzes recovery with nearly valid directories and snapshot files. Many have correct checksums, which anyone with
- * access to the disk can compute. A directory that passes inspection must be recovered, and must give the same result
- * again.
+ * access to the disk can compute. If a directory passes inspection, recovery must succeed and find the same state.
  */
 class StorageFuzzTest {
     private static final EntryId LAST = new EntryId(4, 30);
