@@ -26,10 +26,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks that seeds are deterministic, and shows where two runs diverge.",
             "",
-            "Runs all seeds and compares their trace hashes with those of further runs: again in this "
-                    + "JVM, in reverse order on one thread, in a fresh JVM in which all identity hash codes are "
-                    + "equal, and on the JDK given with --jvm. If hashes differ, the command prints the first trace"
-                    + " record that differs.",
+            "Runs all seeds once, then repeats them three times and compares the trace hashes. The first "
+                    + "repetition runs in this JVM. The second runs in reverse order on one thread. The third runs "
+                    + "in a fresh JVM in which all identity hash codes are equal. With --jvm, a fourth repetition "
+                    + "runs on the given JDK. If hashes differ, the command prints the first trace record that "
+                    + "differs.",
             "",
             "Exit codes: 0 all runs match, 1 some differ, 2 usage error.",
             ""
