@@ -44,7 +44,7 @@ final class Witness {
         return size;
     }
 
-    /** Restarts with an empty order in {@code state}. */
+    /** Discards the current order of operations, and makes {@code state} the object's initial state. */
     void restart(int state) {
         initial = state;
         size = 0;

@@ -32,13 +32,14 @@ import picocli.CommandLine.Spec;
                     + "5 and 7 nodes and for 10, 60 and 600 simulated seconds. Prints the median of several "
                     + "measurements, based on the CPU time of the whole process. Then runs the machines benchmark.",
             "",
-            "machines: measures switches between two threads, three idle ZooKeeper servers over ten "
-                    + "simulated minutes, and one-minute seeds of ZooKeeper with three clients. Prints the medians.",
+            "machines: measures three workloads on simulated machines: context switches between two threads, three"
+                    + " ZooKeeper servers that are idle for ten simulated minutes, and ZooKeeper runs of one simulated"
+                    + " minute with three clients. Prints the medians.",
             "",
-            "checker: times the first and a warm call of the Clojure API. Then checks recorded and "
-                    + "synthetic histories with each engine on one thread, and prints the median CPU time from a "
-                    + "parsed history to its verdict. A '-' means that the engine does not support the history. "
-                    + "Finally prints the online checker's cost per event.",
+            "checker: measures the first call of the Clojure API, and another call after warm-up. Then checks recorded"
+                    + " and synthetic histories with each engine on one thread, and prints the median CPU time of each"
+                    + " check, excluding parsing. A '-' means that the engine does not support the history. Finally"
+                    + " prints the online checker's cost per event.",
             "",
             "Exit codes: 0 measured, 1 a run found a violation or an engine gave a wrong verdict, 2 usage" + " error.",
             ""
@@ -80,7 +81,8 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of measurements per size (default: ${DEFAULT-VALUE}).")
+            description = "Number of measurements for each combination of cluster size and run length (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int times;
 
     @Option(
@@ -94,15 +96,15 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "20",
-            description = "For machines: number of measured ZooKeeper seeds, after the same number of warm-up seeds "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description = "For machines: number of ZooKeeper runs to measure. The same number of warm-up runs precedes"
+                    + " them (default: ${DEFAULT-VALUE}).")
     private int seeds;
 
     @Option(
             names = "--against",
             paramLabel = "FILE",
-            description = "Compare the results of sim and machines with this file. If it does not exist, write the "
-                    + "results to it.")
+            description = "Compare the results of the sim and machines benchmarks with the baseline in this file. If"
+                    + " the file does not exist, write the results to it.")
     private @Nullable Path against;
 
     @Option(

@@ -27,8 +27,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures how often the scheduler finds small races.",
             "",
-            "Runs each program with the default scheduling, and with the legacy scheduling, which only preempts threads "
-                    + "at random. Prints the number of failing seeds and the first of them. The last program has no race.",
+            "Runs several small concurrent programs, each with the default thread scheduling and with the legacy"
+                    + " scheduling, which only preempts threads at random. Prints how many seeds fail, and the first"
+                    + " failing seed. The last program has no race.",
             "",
             "Exit codes: 0 measured, 1 the correct program failed, 2 usage error.",
             ""
@@ -36,7 +37,10 @@ import picocli.CommandLine.Spec;
 final class BenchSearchCommand implements Callable<Integer> {
     private static final String ROW = "%-26s %18s %18s%n";
 
-    @Option(names = "--seeds", defaultValue = "200", description = "Seeds per program (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            defaultValue = "200",
+            description = "Number of seeds to run for each test program (default: ${DEFAULT-VALUE}).")
     private int seeds;
 
     @Spec

@@ -25,10 +25,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures the real store: three processes on loopback, each with its own directory.",
             "",
-            "Prints this computer's fsync and round-trip times. Then prints throughput and latency of "
-                    + "puts and gets for increasing numbers of clients, which all connect to the leader, and the "
-                    + "CPU time and bytes written per operation, summed over the three nodes. If etcd is on the "
-                    + "PATH, it is measured in the same way, over gRPC and JSON.",
+            "Prints this computer's fsync and round-trip times. Then prints throughput and latency of puts and gets for"
+                    + " increasing numbers of clients, which all connect to the leader. Also prints the CPU time and"
+                    + " bytes written per operation, summed over the three nodes. If etcd is on the PATH, it is"
+                    + " measured in the same way, over gRPC and JSON.",
             "",
             "With --puts, runs a soak test instead: 64 clients send N puts to 100,000 keys, and each node"
                     + " has 512 MiB of heap. The test reports heap use, disk use and latency, then kills and "
@@ -50,7 +50,8 @@ final class BenchStoreCommand implements Callable<Integer> {
     @Option(
             names = "--jetcd",
             paramLabel = "DIR",
-            description = "Also measure both stores through their Java clients. DIR contains the jars of jetcd.")
+            description = "Also measure this store and etcd through their Java clients. DIR contains the jars of"
+                    + " jetcd.")
     private @Nullable Path jetcd;
 
     @Option(names = "--puts", paramLabel = "N", description = "Run the soak test with N puts.")

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts a local cluster of the key-value store, with a web page to inject faults.",
+            "Starts a local cluster of the key-value store, with a web page for injecting faults.",
             "",
             "Each node is a separate process with its own sockets and data directory. Clients read and "
                     + "write continuously, and their history is checked for linearizability as it grows. Use the "

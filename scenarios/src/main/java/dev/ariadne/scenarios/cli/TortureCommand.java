@@ -67,8 +67,8 @@ final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "New or empty directory for the history and the fault plan. After a failure it also keeps the"
-                    + " nodes' files. Default: torture-SEED.")
+            description = "New or empty directory for the history and the fault plan. After a failure, the nodes' files"
+                    + " are also kept there. Default: torture-SEED.")
     private @Nullable Path out;
 
     @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "",
             "Copies the project template to a directory, compiles it, and runs its @SimTest with JUnit. The server is"
                     + " an ordinary Java program that acknowledges a write without syncing it. You can edit the copy"
-                    + " and run the command again. It needs a JDK, and downloads nothing.",
+                    + " and run the command again. The command needs a JDK, and downloads nothing.",
             "",
             "Exit codes: 0 the test ran, whether or not it found a bug; 2 usage error, or the test could not run.",
             ""
@@ -37,7 +37,8 @@ final class TourCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Directory of the copy. An existing copy is reused (default: ${DEFAULT-VALUE}).")
+            description = "Directory into which the project template is copied. If it already holds a copy, that copy"
+                    + " is reused (default: ${DEFAULT-VALUE}).")
     private Path directory = DEFAULT_DIRECTORY;
 
     @Option(

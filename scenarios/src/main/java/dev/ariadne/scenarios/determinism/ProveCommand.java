@@ -67,7 +67,10 @@ public final class ProveCommand implements Callable<Integer> {
             description = "Number of seeds to run in parallel (default: one per processor).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--jvm", paramLabel = "HOME", description = "Also compare with the JDK in this directory.")
+    @Option(
+            names = "--jvm",
+            paramLabel = "HOME",
+            description = "Also run the seeds on the JDK in this directory, and compare the trace hashes.")
     private @Nullable Path jvm;
 
     @Spec

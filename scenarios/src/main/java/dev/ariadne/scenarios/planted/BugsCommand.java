@@ -25,18 +25,18 @@ import picocli.CommandLine.Spec;
         name = "bugs",
         mixinStandardHelpOptions = true,
         description = {
-            "Plants known bugs one at a time, and shows which oracle finds each.",
+            "Inserts known bugs into the code one at a time, and shows which oracle finds each bug.",
             "",
-            "Each bug is a patch in scenarios/bugs, which is applied to a copy of the sources. The "
-                    + "command runs several ranges of seeds, and stops each range at its first failure. Some "
-                    + "patches are benign and must cause no failure. Others break determinism, which 'prove' must "
-                    + "detect. Results are saved by commit and reused.",
+            "Each bug is a patch in scenarios/bugs, which is applied to a copy of the sources. The command runs several"
+                    + " ranges of seeds, and stops each range at its first failure. Some patches are benign and must"
+                    + " cause no failure. Other patches break determinism, which 'prove' must detect. Results are saved"
+                    + " for each Git commit, and are reused when the command runs again at that commit.",
             "",
             "Exit codes: 0 all results are as expected, 1 some are not, 2 usage error.",
             ""
         })
 public final class BugsCommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Patches to plant (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Names of the patches to apply (default: all).")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -75,7 +75,10 @@ public final class BugsCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Only check that every patch still applies.")
     private boolean check;
 
-    @Option(names = "--proofs", description = "Only replay the saved plan of each bug, with and without the bug.")
+    @Option(
+            names = "--proofs",
+            description = "Only replay the saved plan that reproduces each bug, once with the bug's patch and once"
+                    + " without it.")
     private boolean proofs;
 
     @Option(names = "--save-plans", description = "Save a shrunk plan for each bug that is found and has no plan yet.")

@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a file. It consists of the <em>certain</em> data, which survives any crash, and an ordered list of
- * later changes. Programs see the <em>visible</em> data, which is the certain data with all changes applied.
+ * The contents of a file. They consist of the durable data ({@link #certain}), which survives any crash, and an ordered
+ * list of later changes. Programs see the <em>visible</em> data, which is the durable data with all changes applied.
  */
 final class SimFile extends Node {
     static final int SECTOR = 512;
@@ -74,7 +74,7 @@ final class SimFile extends Node {
 
     /**
      * Returns the data that would survive any crash at the given time, without corruption. If that data equals the
-     * current certain data, the method returns this object. Only {@link #readCertain} is meaningful on the result.
+     * current durable data, the method returns this object. Only {@link #readCertain} is meaningful on the result.
      */
     SimFile settledAt(long time) {
         boolean settles = !changes.isEmpty()
@@ -103,7 +103,7 @@ final class SimFile extends Node {
         return !changes.isEmpty();
     }
 
-    /** Returns whether a sync has covered a change that has not yet been merged into the certain data. */
+    /** Returns whether a sync has covered a change that has not yet been merged into {@link #certain}. */
     boolean isDecided() {
         return decided > 0;
     }
@@ -218,7 +218,7 @@ final class SimFile extends Node {
     }
 
     /**
-     * Merges the changes that are durable at the given time into the certain data. The caller guarantees that no crash
+     * Merges the changes that are durable at the given time into {@link #certain}. The caller guarantees that no crash
      * can happen earlier.
      */
     void settle(long time) {

@@ -54,7 +54,7 @@ final class FileHistory {
         }
     }
 
-    /** Converts a path from the test to the name that activities use for it. */
+    /** Normalizes a path that a test supplies, and returns the name under which the trace records that file. */
     static String nameOf(String path) {
         return FileActivities.nameOf(Files.simplifyPath("/" + path));
     }

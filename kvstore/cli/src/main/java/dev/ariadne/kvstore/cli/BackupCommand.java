@@ -24,8 +24,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes a consistent backup of a running cluster to a file.",
             "",
-            "The backup contains every write that was acknowledged before it began. The file gets its "
-                    + "final name only after verification. Use 'restore' to start a new cluster from it.",
+            "The backup contains every write that was acknowledged before it began. The backup is written under a"
+                    + " temporary name, and is renamed only after it has been verified. Use 'restore' to start a new"
+                    + " cluster from the backup.",
             ""
         },
         footer = {"", "Exit codes: 0 written and verified, 1 the backup failed, 2 usage error."})

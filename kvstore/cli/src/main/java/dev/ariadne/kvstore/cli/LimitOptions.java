@@ -31,8 +31,8 @@ final class LimitOptions {
     @Option(
             names = "--body-kib",
             defaultValue = "2053",
-            description = "Maximum size of a request body in KiB. A limit below the default rejects some updates of the"
-                    + " largest values. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum size of a request body in KiB. With a limit below the default, the node rejects some"
+                    + " updates whose values are close to the maximum size. Default: ${DEFAULT-VALUE}.")
     private int bodyKib;
 
     @Option(

@@ -74,8 +74,8 @@ public class NodeCommand implements Callable<Integer> {
 
     @Option(
             names = {"--join", "-join"},
-            description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists "
-                    + "some of its nodes. Ignored once the node has joined.")
+            description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists"
+                    + " some nodes of that cluster. This flag is ignored once the node has joined.")
     private boolean join;
 
     @Option(
@@ -96,8 +96,8 @@ public class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--waiting",
             defaultValue = "10000",
-            description = "Maximum number of pending updates, of pending reads and of pending watches. Further requests"
-                    + " are rejected. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of pending requests. The limit applies separately to updates, reads and"
+                    + " watches. Further requests are rejected. Default: ${DEFAULT-VALUE}.")
     private int waiting;
 
     @Option(
@@ -109,9 +109,10 @@ public class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--snapshot-entries",
             defaultValue = "30000",
-            description = "Number of log entries between snapshots. Each node adds up to 20 percent, depending on its "
-                    + "ID, so that nodes take snapshots at different times. Half this number of entries is kept "
-                    + "after a snapshot for lagging followers. Default: ${DEFAULT-VALUE}.")
+            description = "Number of log entries between snapshots. Each node increases this number by at most 20"
+                    + " percent, depending on its ID, so that nodes take snapshots at different times. After a"
+                    + " snapshot, the log keeps half this number of entries so that lagging followers can catch up."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int snapshotEntries;
 
     @Option(
@@ -130,7 +131,8 @@ public class NodeCommand implements Callable<Integer> {
 
     @Option(
             names = "--config",
-            description = "Configuration file with one 'name = value' per line. The names are those of these options.")
+            description = "Configuration file with one 'name = value' per line. Each name is the name of an option of"
+                    + " this command.")
     private @Nullable Path configFile;
 
     @Option(names = "--print-config", description = "Print the effective settings and exit.")

@@ -14,9 +14,10 @@ final class PollOption {
 
     @Option(
             names = "--poll-micros",
-            description = "Time in microseconds that threads busy-poll for more work before they sleep, while requests "
-                    + "arrive at least that often. Polling lowers latency, but keeps up to three processors busy. "
-                    + "Default: " + USUAL_MICROS + ", or 0 if the process has only one processor or a CPU quota.")
+            description = "Time in microseconds that threads busy-poll for more work before they sleep. Threads poll"
+                    + " only while the gaps between requests are no longer than this time. Polling lowers latency, but"
+                    + " keeps up to three processors busy. Default: " + USUAL_MICROS
+                    + ", or 0 if the process has only one processor or a CPU quota.")
     private @Nullable Integer micros;
 
     /** @throws UsageException if the value is out of range */

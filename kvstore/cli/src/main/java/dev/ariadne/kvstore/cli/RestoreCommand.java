@@ -24,11 +24,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Creates the data directory for one node of a new cluster from a backup.",
             "",
-            "The source may also be the data directory of a stopped node. Use this to recover when a "
-                    + "majority of the nodes is permanently lost.",
+            "The source may also be the data directory of a stopped node. Restore from such a directory when a majority"
+                    + " of the nodes is permanently lost.",
             "",
-            "Run the command once for each node, with the same FILE, --cluster and --name. Then start the"
-                    + " nodes with that --cluster. New revisions and session IDs start far above the old ones.",
+            "Run the command once for each node, with the same FILE, --cluster and --name. Then start the nodes with"
+                    + " that --cluster. New revisions and session IDs start far above those of the original cluster.",
             ""
         },
         footer = {"", "Exit codes: 0 restored, 1 corrupt backup or unusable directory, 2 usage error."})
@@ -69,8 +69,8 @@ public class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--sessions",
             defaultValue = "10000",
-            description = "The --sessions setting of the source node, if FILE is a data directory. A backup contains "
-                    + "this value. Default: ${DEFAULT-VALUE}.")
+            description = "The --sessions setting of the source node, if FILE is a data directory. A backup file"
+                    + " already records this setting. Default: ${DEFAULT-VALUE}.")
     private int sessions;
 
     @Spec

@@ -30,7 +30,7 @@ public class SnapshotCommand implements Runnable {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
-    @Command(name = "dump", description = "Verifies a file and prints its keys and sessions.")
+    @Command(name = "dump", description = "Verifies a snapshot or backup file, and prints its keys and sessions.")
     int dump(@Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
         Backup backup;
         try {

@@ -58,7 +58,8 @@ public class WalCommand implements Runnable {
 
     @Command(
             name = "verify",
-            description = "Reads the log and snapshots as a starting node does, and reports the first corruption.")
+            description = "Reads the log and snapshots in the same way as a node at startup, and reports the first"
+                    + " corruption.")
     int verify(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             Image image = Recovered.inspect(disk);

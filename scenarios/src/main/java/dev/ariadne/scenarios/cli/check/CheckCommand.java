@@ -110,15 +110,15 @@ public class CheckCommand implements Callable<Integer> {
             required = true,
             paramLabel = "MODEL",
             completionCandidates = ModelNames.class,
-            description = "The object that the clients used: ${COMPLETION-CANDIDATES}.")
+            description = "The type of object that the clients operated on: ${COMPLETION-CANDIDATES}.")
     private String modelName = "";
 
     @Option(
             names = "--level",
             paramLabel = "LEVEL",
-            description =
-                    "For list-append and rw-register, the isolation level to check, such as snapshot-isolation"
-                            + " (default: strict-serializable). For register, a level weaker than linearizability: sequential or causal.")
+            description = "For list-append and rw-register, the isolation level to check, such as snapshot-isolation"
+                    + " (default: strict-serializable). For register, a consistency level to check instead of"
+                    + " linearizability: sequential or causal.")
     private @Nullable String level;
 
     @Mixin
@@ -134,8 +134,8 @@ public class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--independent",
             negatable = true,
-            description = "Whether values are pairs [key value] (default: inferred from the history; always true for"
-                    + " key-value and append-kv).")
+            description = "Whether each operation's value is a pair [key value], where every key is an independent"
+                    + " object (default: inferred from the history; always true for key-value and append-kv).")
     private @Nullable Boolean independent;
 
     @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
@@ -167,7 +167,8 @@ public class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "J",
-            description = "The number of partitions to check in parallel (default: the number of processors).")
+            description = "The number of partitions (independent parts of the history, such as keys) to check in"
+                    + " parallel (default: the number of processors).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
@@ -184,7 +185,10 @@ public class CheckCommand implements Callable<Integer> {
     @Option(names = "--html", paramLabel = "OUT", description = "Write an HTML report.")
     private @Nullable Path html;
 
-    @Option(names = "--svg", paramLabel = "OUT", description = "Write an SVG chart of the contradictory operations.")
+    @Option(
+            names = "--svg",
+            paramLabel = "OUT",
+            description = "Write an SVG chart of the operations that together violate the model.")
     private @Nullable Path svg;
 
     @Option(names = "--json", paramLabel = "OUT", description = "Write the verdict and its explanation as JSON.")

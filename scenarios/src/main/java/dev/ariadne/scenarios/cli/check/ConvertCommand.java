@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
         name = "convert",
         mixinStandardHelpOptions = true,
         description = {
-            "Converts a recorded history for another checker, and writes it to standard output.",
-            "The formats are EDN (for Jepsen, Knossos and Elle), JSON lines, and porcupine's log of put, append and"
-                    + " get. Nemesis events are omitted.",
+            "Converts a recorded history to the format of another checker, and writes it to standard output.",
+            "The formats are EDN (for Jepsen, Knossos and Elle), JSON lines, and porcupine's log format for put, append"
+                    + " and get operations. Nemesis events are omitted.",
             ""
         },
         exitCodeListHeading = "Exit codes:%n",
@@ -48,7 +48,10 @@ public final class ConvertCommand implements Callable<Integer> {
             description = "The output format: edn, json or porcupine.")
     private Notation to = Notation.edn;
 
-    @Option(names = "--independent", description = "Treat values as pairs [key value].")
+    @Option(
+            names = "--independent",
+            description = "Treat each operation's value as a pair [key value], where every key is an independent"
+                    + " object.")
     private boolean independent;
 
     @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")

@@ -17,7 +17,8 @@ final class WorkloadSwitches {
 
     @Option(
             names = "--linearizable",
-            description = "For set-full: require an element in every read that begins after it is known.")
+            description = "For set-full: once an element is known to be in the set, require every read that begins"
+                    + " later to contain it.")
     private boolean linearizable;
 
     @Option(

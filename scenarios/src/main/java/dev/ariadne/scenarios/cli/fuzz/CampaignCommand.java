@@ -36,13 +36,15 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs many seeds of all scenarios, and resumes after an interruption.",
             "",
-            "The seeds are divided evenly among the scenarios and run in chunks called rows, one scenario"
-                    + " after another. Each finished row is saved in a file named after the current commit, so the "
-                    + "same command resumes after the last row. Nothing is saved if the working tree has "
-                    + "uncommitted changes. The final table covers all rows so far.",
+            "The seeds are divided evenly among the scenarios and split into batches. Each batch holds seeds of one"
+                    + " scenario, and the scenarios take turns. The result of each finished batch is saved as one row"
+                    + " in a file named after the current Git commit, so running the command again resumes after the"
+                    + " last saved batch. Nothing is saved if the working tree has uncommitted changes. The table"
+                    + " printed at the end covers all batches that have finished so far.",
             "",
-            "Each shard writes its own file. To combine them, copy the files into one directory and run "
-                    + "the same command without --shard. It runs the missing rows and prints the combined table.",
+            "Each shard writes its own file. To combine the results, copy the files into one directory and run the same"
+                    + " command without --shard. The command then runs the missing batches and prints the combined"
+                    + " table.",
             ""
         })
 public final class CampaignCommand implements Callable<Integer> {
@@ -57,7 +59,8 @@ public final class CampaignCommand implements Callable<Integer> {
             names = "--row",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Number of seeds in a row (default: ${DEFAULT-VALUE}).")
+            description = "Number of seeds in each batch, which becomes one row of the results file (default:"
+                    + " ${DEFAULT-VALUE}).")
     private long row;
 
     @Option(
@@ -70,17 +73,19 @@ public final class CampaignCommand implements Callable<Integer> {
             names = "--results",
             paramLabel = "DIR",
             defaultValue = "scenarios/target/campaign",
-            description = "Directory for the finished rows (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the results of finished batches (default: ${DEFAULT-VALUE}).")
     private Path results = Path.of("scenarios", "target", "campaign");
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Split the rows into N shards and run shard I (default: from SIM_SHARD or the job scheduler's"
-                    + " environment).")
+            description = "Split the batches into N shards and run shard I (default: from SIM_SHARD or the job"
+                    + " scheduler's environment).")
     private @Nullable String shardAsked;
 
-    @Option(names = "--no-run", description = "Only print the saved results and the missing rows.")
+    @Option(
+            names = "--no-run",
+            description = "Run nothing. Print the saved results, and report the batches that are still missing.")
     private boolean noRun;
 
     @Spec

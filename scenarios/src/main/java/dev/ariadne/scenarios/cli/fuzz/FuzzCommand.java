@@ -35,12 +35,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "fuzz",
         description = {
-            "Runs seeds of a scenario and reports the failures.",
+            "Runs a scenario with many seeds, and reports the failures.",
             "",
-            "Each seed generates a plan of faults and client operations, and runs it. The oracles check "
-                    + "every event, and the recorded history is checked at the end. Similar failures are grouped "
-                    + "into one kind. The report lists the seeds of each kind, shrinks the first failing plan, and "
-                    + "shows the events that led to the failure.",
+            "For each seed, the command generates a plan of faults and client operations, and runs that plan. The"
+                    + " oracles check every event, and the recorded history is checked at the end. The command groups"
+                    + " similar failures and lists the seeds of each group. It also shrinks the first failing plan, and"
+                    + " shows the events that led to the failure.",
             "",
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
                     + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
@@ -100,16 +100,16 @@ public final class FuzzCommand implements Callable<Integer> {
 
     @Option(
             names = "--stats",
-            description = "Print statistics of all runs, including faults that had no effect and situations that never "
-                    + "occurred.")
+            description = "Print statistics of all runs, including the faults that had no effect and the tracked"
+                    + " situations that no run reached.")
     private boolean stats;
 
     @Option(
             names = "--shrink-seconds",
             paramLabel = "SECONDS",
             defaultValue = "20",
-            description = "Time limit for shrinking a failing plan, without the time in which other programs had the "
-                    + "processors; 0 disables shrinking (default: ${DEFAULT-VALUE}).")
+            description = "Time limit for shrinking a failing plan. Time spent waiting for a processor that other"
+                    + " programs use does not count. A limit of 0 disables shrinking (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
     @Option(
@@ -122,7 +122,7 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(
             names = "--results",
             paramLabel = "DIR",
-            description = "Write the result of this shard to DIR, for 'merge'.")
+            description = "Write the result of this shard to DIR, where it can be read by 'merge'.")
     private @Nullable Path results;
 
     @Option(

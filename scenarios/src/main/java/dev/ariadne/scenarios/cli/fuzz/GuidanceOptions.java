@@ -19,15 +19,16 @@ final class GuidanceOptions {
 
     @Option(
             names = "--guided",
-            description = "Continue the runs that reach something rare with other random choices. For zookeeper, also "
-                    + "use short runs and aim faults at code sites. --seeds is then the number of runs.")
+            description = "Guide the search: when a run reaches a rare situation, try further runs that continue from"
+                    + " there with different random choices. For zookeeper, also use short runs, and inject faults at"
+                    + " specific places in the code. --seeds is then the number of runs.")
     private boolean guided;
 
     @Option(
             names = "--corpus",
             paramLabel = "DIR",
-            description =
-                    "Implies --guided. Start from the plans that earlier batches have kept in DIR, and update them.")
+            description = "Implies --guided. Start from the plans that earlier guided searches saved in DIR, and update"
+                    + " the saved plans.")
     private @Nullable Path folder;
 
     /** Returns the search over the given seeds, or null if the batch is not guided. */

@@ -38,8 +38,8 @@ public final class MergeCommand implements Callable<Integer> {
 
     @Option(
             names = "--stats",
-            description = "Print statistics of all runs, including faults that had no effect and situations that never "
-                    + "occurred.")
+            description = "Print statistics of all runs, including the faults that had no effect and the tracked"
+                    + " situations that no run reached.")
     private boolean stats;
 
     @Spec

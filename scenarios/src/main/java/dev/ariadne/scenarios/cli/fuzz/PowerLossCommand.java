@@ -63,7 +63,9 @@ public final class PowerLossCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "SEED", description = "Run only this seed.")
     private @Nullable Long seed;
 
-    @Option(names = "--keep-going", description = "Run all seeds, and count each kind of loss.")
+    @Option(
+            names = "--keep-going",
+            description = "Continue after a seed loses data, and count how often each kind of data loss occurs.")
     private boolean keepGoing;
 
     @Option(

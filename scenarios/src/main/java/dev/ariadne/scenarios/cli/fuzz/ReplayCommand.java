@@ -63,7 +63,7 @@ public final class ReplayCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "SCENARIO",
             arity = "0..1",
-            description = "Scenario of the seed. Omit it with --plan.")
+            description = "Scenario in which to replay the seed. Omit it with --plan.")
     private @Nullable String scenario;
 
     @Option(names = "--seed", paramLabel = "SEED", description = "Seed to replay. Omit it with --plan.")
@@ -74,8 +74,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = "--shrink",
-            description =
-                    "First remove the faults and operations that the failure does not need. This takes many runs.")
+            description = "Before the replay, remove the faults and operations that are not needed to reproduce the"
+                    + " failure. Shrinking takes many runs.")
     private boolean shrink;
 
     @Option(
@@ -90,9 +90,9 @@ public final class ReplayCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "160",
             paramLabel = "RUNS",
-            description =
-                    "Find out when the failure became inevitable, by continuing the run from several moments with other "
-                            + "random choices and faults. This takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
+            description = "Find out when the failure became inevitable. The command replays the run up to several"
+                    + " points in time, and continues from each point with different random choices and faults. The"
+                    + " search takes at most RUNS runs (default: ${FALLBACK-VALUE}).")
     private @Nullable Integer inevitableRuns;
 
     @Option(
@@ -119,13 +119,15 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--without",
             paramLabel = "N",
-            description = "With --html: also show the run without its N-th fault, and the first difference.")
+            description = "With --html: also show a second run that omits the N-th fault, and where the two runs first"
+                    + " differ.")
     private @Nullable Integer without;
 
     @Option(
             names = "--beside",
             paramLabel = "PLAN",
-            description = "With --html: also show the run of this plan file, or of this seed of the same scenario.")
+            description = "With --html: also show a second run for comparison. PLAN is a plan file, or another seed for"
+                    + " the same scenario.")
     private @Nullable String beside;
 
     @Option(
