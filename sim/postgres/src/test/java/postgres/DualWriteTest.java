@@ -11,6 +11,7 @@ import dev.ariadne.sim.story.Causes;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ class DualWriteTest {
     public static final class Service {
         public static void main(String[] arguments) throws IOException, SQLException, InterruptedException {
             try (Connection connection = Jdbc.connect();
-                    Socket broker = new Socket("broker", 7000)) {
+                    Socket broker = new Socket(InetAddress.getAllByName("broker")[0], 7000)) {
                 for (int i = 0; i < 10; i++) {
                     connection.createStatement().execute("insert into sale values (" + i + ")");
                     if (i == 5) {
