@@ -14,8 +14,8 @@ public final class SourceLines {
     public static String of(Class<?> program, String mark) {
         String file = program.getSimpleName() + ".java";
         try {
-            List<String> lines =
-                    Files.readAllLines(Path.of(System.getProperty("ariadne.top"), "sim/src/test/java", program.getPackageName(), file));
+            List<String> lines = Files.readAllLines(
+                    Path.of(System.getProperty("ariadne.top"), "sim/src/test/java", program.getPackageName(), file));
             for (int i = 0; i < lines.size(); i++) {
                 if (lines.get(i).endsWith("// cause: " + mark)) {
                     return file + ":" + (i + 1);

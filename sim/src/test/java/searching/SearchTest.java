@@ -55,7 +55,8 @@ class SearchTest {
     @Test
     void faults_at_sites_hit_a_window_of_microseconds_that_random_times_miss() {
         assertThat(machines.failures("rotates_a_file")).isEmpty();
-        String report = machines.failures("rotates_a_file", "guided=true", "seeds=300").get(0);
+        String report =
+                machines.failures("rotates_a_file", "guided=true", "seeds=300").get(0);
         assertThat(report).contains("NoSuchFileException", "Replacer.replace");
         assertReplays(machines, "rotates_a_file", report);
     }

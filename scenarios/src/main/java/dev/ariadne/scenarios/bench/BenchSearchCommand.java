@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
             "",
             "Runs several small concurrent programs, each with the default thread scheduling and with the legacy"
                     + " scheduling, which only preempts threads at random. Prints how many seeds fail, and the first"
-                    + " failing seed. The last program has no race.",
+                    + " failing seed. The program named 'correct' has no race.",
             "",
-            "Exit codes: 0 measured, 1 the correct program failed, 2 usage error.",
+            "Exit codes: 0 success, 1 the program without a race failed, 2 usage error.",
             ""
         })
 final class BenchSearchCommand implements Callable<Integer> {

@@ -50,8 +50,8 @@ final class BenchStoreCommand implements Callable<Integer> {
     @Option(
             names = "--jetcd",
             paramLabel = "DIR",
-            description = "Also measure this store and etcd through their Java clients. DIR contains the jars of"
-                    + " jetcd.")
+            description =
+                    "Also measure this store and etcd through their Java clients. DIR contains the jars of" + " jetcd.")
     private @Nullable Path jetcd;
 
     @Option(names = "--puts", paramLabel = "N", description = "Run the soak test with N puts.")

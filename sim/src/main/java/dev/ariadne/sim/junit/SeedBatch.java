@@ -143,8 +143,11 @@ final class SeedBatch {
         SeedProgress progress = new SeedProgress(test, seeds.size());
         BatchResults results = new BatchResults(progress, seeds.get(0), keepsGoing);
         Optional<SeedFailure> hang = Optional.empty();
-        List<Branch> generation;
-        while (hang.isEmpty() && !results.hasEnough() && !(generation = strategy.nextGeneration()).isEmpty()) {
+        while (hang.isEmpty() && !results.hasEnough()) {
+            List<Branch> generation = strategy.nextGeneration();
+            if (generation.isEmpty()) {
+                break;
+            }
             results.expect(strategy, generation);
             if (strategy instanceof EveryDiskCall) {
                 results.restartProgress(new SeedProgress(test, generation.size()));

@@ -25,7 +25,8 @@ final class FaultFields {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             if (word.startsWith(LAST + "=")) {
-                return fields.last(String.join(" ", words.subList(i, words.size())).substring(LAST.length() + 1));
+                return fields.last(
+                        String.join(" ", words.subList(i, words.size())).substring(LAST.length() + 1));
             }
             int equals = word.indexOf('=');
             checkArgument(equals > 0, "expected key=value, found '%s'", word);

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /** Reads and writes a fault as a name followed by all its fields, as {@code key=value} in any order. */
 final class FaultText {
-    private static final List<Form<?>> FORMS = Stream.of(ProcessForms.ALL, NetworkForms.ALL, DiskForms.ALL, SiteForms.ALL)
+    private static final List<Form<?>> FORMS = Stream.of(
+                    ProcessForms.ALL, NetworkForms.ALL, DiskForms.ALL, SiteForms.ALL)
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableList());
 

@@ -147,7 +147,11 @@ public final class Nemesis {
         it.begin();
         if (it.fault instanceof Fault.AtSite aimed) {
             arm(it, aimed);
-        } else if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it) && !custom.begin(it)) {
+        } else if (!declared
+                && !ofNetwork.begin(it)
+                && !ofDisks.begin(it)
+                && !ofProcesses.begin(it)
+                && !custom.begin(it)) {
             throw new AssertionError(it.fault);
         }
     }

@@ -164,6 +164,8 @@ final class HoldGenerator {
 
     /** Returns whether a wait ends spuriously. Waits in libraries never end spuriously, because the user could not fix the resulting bugs. */
     boolean wakesUpAt(Site site) {
-        return site.isOwn && world.draws("schedule.wake-up", site.machine, site.key, site.waits).chance(WAKE_UP_CHANCE / site.waits);
+        return site.isOwn
+                && world.draws("schedule.wake-up", site.machine, site.key, site.waits)
+                        .chance(WAKE_UP_CHANCE / site.waits);
     }
 }

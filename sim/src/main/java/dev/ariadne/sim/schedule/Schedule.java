@@ -122,7 +122,14 @@ public final class Schedule {
         return machines.values().stream()
                 .flatMap(sites -> sites.reached().stream())
                 .filter(site -> site.passes > 0)
-                .map(site -> new SiteCoverage(site.machine, site.name, site.use, site.code.called(), site.passes, site.firstNanos, site.isOwn))
+                .map(site -> new SiteCoverage(
+                        site.machine,
+                        site.name,
+                        site.use,
+                        site.code.called(),
+                        site.passes,
+                        site.firstNanos,
+                        site.isOwn))
                 .toList();
     }
 

@@ -8,7 +8,8 @@ package dev.ariadne.sim.schedule;
  * @param firstNanos the simulated time of the first pass
  * @param isOwn whether the site is in the same top-level package as a main class or test of the run
  */
-public record SiteCoverage(int machine, String site, Use use, String called, long passes, long firstNanos, boolean isOwn) {
+public record SiteCoverage(
+        int machine, String site, Use use, String called, long passes, long firstNanos, boolean isOwn) {
     /** What a thread does at a site. */
     public enum Use {
         MEMORY,

@@ -19,6 +19,9 @@ final class Races {
     /** Shrinking has shown that the switches matter, so only a deadlock ranks higher. */
     private static final int SCORE = 280;
 
+    /** In a run with faults, a switch may be needed only because it changes where a fault hits. Most explanations of a fault rank higher. */
+    private static final int SCORE_WITH_FAULTS = 50;
+
     private static final int ROWS_MAX = 12;
 
     private final Evidence run;
@@ -104,6 +107,10 @@ final class Races {
             summary = "Race in " + run.name(main.machine()) + ": the failure needs a delay before " + step(main) + ".";
             details.add("If the test only depends on exact times, call sim.holdThreads(Duration.ZERO).");
         }
+        boolean hasFaults = run.disruptions.faultCount() > 0;
+        if (hasFaults) {
+            details.add("The switches may matter only because they change where a fault hits.");
+        }
         List<Activity> rows = rows(main, conflict);
         if (rows.stream().filter(switches::contains).count() < switches.size()) {
             details.add("The table shows only some of the " + switches.size() + " thread switches.");
@@ -111,7 +118,15 @@ final class Races {
         if (similarThreads > 0) {
             details.add("The table omits " + similarThreads + " more threads that are held at the same lines.");
         }
-        return new Cause(Cause.Kind.RACE, main.machine(), main.time(), summary, details, rows, SCORE, rows.size() > 1 ? table(main, rows) : null);
+        return new Cause(
+                Cause.Kind.RACE,
+                main.machine(),
+                main.time(),
+                summary,
+                details,
+                rows,
+                hasFaults ? SCORE_WITH_FAULTS : SCORE,
+                rows.size() > 1 ? table(main, rows) : null);
     }
 
     /** Returns the conflicts that occur during a hold. Conflicts with the delayed step come first, followed by conflicts with the step before it. */

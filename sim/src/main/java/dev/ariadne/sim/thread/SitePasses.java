@@ -103,8 +103,8 @@ final class SitePasses {
      * scheduler cannot see it, so threads do not switch inside a loader.
      */
     private boolean isLoadingClass() {
-        thread.mayBeLoadingClass = SimThread.simulate(() -> WALKER.walk(frames -> frames.anyMatch(frame ->
-                ClassLoader.class.isAssignableFrom(frame.getDeclaringClass())
+        thread.mayBeLoadingClass = SimThread.simulate(() -> WALKER.walk(
+                frames -> frames.anyMatch(frame -> ClassLoader.class.isAssignableFrom(frame.getDeclaringClass())
                         && frame.getMethodName().equals("loadClass"))));
         return thread.mayBeLoadingClass;
     }

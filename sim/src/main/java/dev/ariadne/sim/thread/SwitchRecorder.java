@@ -79,7 +79,17 @@ final class SwitchRecorder {
                     new Origin(thread.thread().getName(), List.of(site.code().frame()), false);
             String subject = site.code().subject();
             host.trace()
-                    .add(host.worldNow(), host.id(), origin, kind, subject, 0, thread.number(), nanos, 0, site.code().action());
+                    .add(
+                            host.worldNow(),
+                            host.id(),
+                            origin,
+                            kind,
+                            subject,
+                            0,
+                            thread.number(),
+                            nanos,
+                            0,
+                            site.code().action());
         });
     }
 }

@@ -49,8 +49,11 @@ public class LoaderCollectionTest {
         Sim sim = play(getClass().getClassLoader());
         REPORTED.clear();
         assertThat(OBJECTS).hasSize(2);
-        assertCollected(OBJECTS);
-        Reference.reachabilityFence(sim);
+        try {
+            assertCollected(OBJECTS);
+        } finally {
+            Reference.reachabilityFence(sim);
+        }
     }
 
     private static List<WeakReference<ClassLoader>> runTwiceFromFiles() throws Exception {

@@ -26,8 +26,7 @@ public final class CodeSite {
     private static volatile CodeSite[] all = new CodeSite[1024];
 
     /** The placeholder for all sites in generated classes, and for the position of a thread that has not reached any site. Its index is 0. */
-    public static final CodeSite UNKNOWN =
-            of("unknown", new StackTraceElement("", "", null, -1), Kind.CALL, "", "");
+    public static final CodeSite UNKNOWN = of("unknown", new StackTraceElement("", "", null, -1), Kind.CALL, "", "");
 
     private final int index;
     private final String name;

@@ -112,7 +112,11 @@ final class CollectionSteps implements ClassFileTransformer {
         private void point() {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, Rules.HOOKS + "SiteHooks", "insideCollection", "(Ljava/lang/Object;)V", false);
+                    Opcodes.INVOKESTATIC,
+                    Rules.HOOKS + "SiteHooks",
+                    "insideCollection",
+                    "(Ljava/lang/Object;)V",
+                    false);
         }
     }
 }

@@ -87,7 +87,8 @@ final class ProgramMethod extends CallRewriter {
         isStatic = (access & Opcodes.ACC_STATIC) != 0;
         isJvmInitializer = method.equals("<clinit>") && !context.shape().isReusable;
         isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
-        points = new SwitchPoints(mv, context, method, source, !context.leanMethods().contains(method + descriptor));
+        points = new SwitchPoints(
+                mv, context, method, source, !context.leanMethods().contains(method + descriptor));
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
         this.turns = turns;

@@ -72,7 +72,8 @@ final class SwitchPoints {
     private final Map<String, String> variables = new HashMap<>();
 
     /** @param isOn false if the method is too large for switch points */
-    SwitchPoints(MethodVisitor out, ProgramClass.Context context, String method, @Nullable String source, boolean isOn) {
+    SwitchPoints(
+            MethodVisitor out, ProgramClass.Context context, String method, @Nullable String source, boolean isOn) {
         this.out = out;
         this.context = context;
         this.method = method;
@@ -114,7 +115,9 @@ final class SwitchPoints {
         if (opcode == Opcodes.MONITORENTER) {
             CodeSite site = beforeMonitor(lastField.isEmpty() ? "a monitor" : lastField);
             if (lastField.isEmpty() && !site.equals(CodeSite.UNKNOWN)) {
-                lockedVariables.computeIfAbsent(lastVariable, any -> new ArrayList<>()).add(site);
+                lockedVariables
+                        .computeIfAbsent(lastVariable, any -> new ArrayList<>())
+                        .add(site);
             }
         } else if (isOn && context.interleavesFields() && (loads || stores)) {
             emit("extraPoint", site(loads ? Kind.READ : Kind.WRITE, "an array element", ""));
@@ -229,8 +232,7 @@ final class SwitchPoints {
         if (arguments.length > 2 || Type.getArgumentsAndReturnSizes(descriptor) >> 2 != 1 + arguments.length) {
             return false;
         }
-        int[][] shuffles = {
-            {Opcodes.DUP}, {Opcodes.DUP2, Opcodes.POP}, {Opcodes.DUP2_X1, Opcodes.POP2, Opcodes.DUP_X2}
+        int[][] shuffles = {{Opcodes.DUP}, {Opcodes.DUP2, Opcodes.POP}, {Opcodes.DUP2_X1, Opcodes.POP2, Opcodes.DUP_X2}
         };
         for (int opcode : shuffles[arguments.length]) {
             out.visitInsn(opcode);
