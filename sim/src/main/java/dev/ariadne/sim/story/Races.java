@@ -161,7 +161,7 @@ final class Races {
 
     /** Selects the steps around the main switch for the table. If there is a conflict, only steps on the same field or lock are selected. */
     private List<Activity> rows(Activity main, Optional<Conflict> conflict) {
-        Set<String> targets = new LinkedHashSet<>(Set.of(main.target()));
+        Set<String> targets = new LinkedHashSet<>(List.of(main.target()));
         conflict.ifPresent(found -> targets.add(found.other().target()));
         stepBefore(main).ifPresent(step -> targets.add(step.target()));
         List<Activity> rows = steps.stream()

@@ -81,7 +81,7 @@ final class DualWrites implements CauseFinder {
         // belongs to the last transaction.
         return losses.stream()
                 .min(Comparator.comparingLong(loss -> loss.habit.typical.delayNanos))
-                .map(loss -> explain(chronicle, loss, BASE_SCORE + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)))
+                .map(loss -> explain(loss, BASE_SCORE + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)))
                 .stream()
                 .toList();
     }
@@ -147,7 +147,7 @@ final class DualWrites implements CauseFinder {
         return transaction.last().statement().completedAt;
     }
 
-    private static Cause explain(Chronicle chronicle, Loss loss, int score) {
+    private static Cause explain(Loss loss, int score) {
         Transaction lost = loss.transaction;
         FollowUp typical = loss.habit.typical;
         String target = typical.request.target();
