@@ -16,7 +16,7 @@ class BenchSearchCommandTest {
 
         int status = new CommandLine(new BenchSearchCommand())
                 .setOut(new PrintWriter(out))
-                .execute("--seeds", "50");
+                .execute("--seeds", "100");
 
         assertThat(status).isZero();
         for (String program : RaceProgram.NAMES) {
