@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.ariadne.sim.Internal;
-import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,8 +83,8 @@ public class ApiTest {
                         Hidden.class,
                         Hidden.Failure.class,
                         Mixer.class,
-                        SimThread.class,
-                        Class.forName(SimThread.class.getPackageName() + ".package-info"));
+                        Sentences.class,
+                        Class.forName(Sentences.class.getPackageName() + ".package-info"));
 
         assertThat(ApiRules.unmarkedTypes(samples)).containsExactly(ApiTest.class.getName());
         assertThat(ApiRules.leaks(samples))
@@ -93,7 +93,7 @@ public class ApiTest {
                         "Leaky exposes Mixer",
                         "Leaky.field exposes Hidden",
                         "Leaky.generic() exposes Mixer",
-                        "Leaky.fromInternalPackage(SimThread) exposes SimThread",
+                        "Leaky.fromInternalPackage(Sentences) exposes Sentences",
                         "Leaky.throwing() exposes Hidden$Failure");
     }
 
@@ -113,7 +113,7 @@ public class ApiTest {
 
         public abstract List<? extends Mixer> generic();
 
-        protected abstract void fromInternalPackage(SimThread thread);
+        protected abstract void fromInternalPackage(Sentences thread);
 
         public abstract void throwing() throws Hidden.Failure;
 
