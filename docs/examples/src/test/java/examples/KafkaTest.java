@@ -21,6 +21,7 @@ class KafkaTest {
     @SimTest(seeds = 1, hangSeconds = 300)
     void acknowledged_records_survive_a_broker_crash(Sim sim) {
         Kafka kafka = Kafka.on(sim, "kafka", 3).topic("topic");
+        kafka.brokers().forEach(broker -> broker.mustStayUp());
         String brokers = kafka.bootstrapServers();
         List<Integer> values = IntStream.range(0, 30).boxed().toList();
 
