@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that nothing outlives a run or a JVM, and what a JVM says when a program is missing. */
+/** Tests that no process or folder outlives a run or a JVM, and tests the error message for a missing program. */
 @NeedsPostgres
 @Timeout(300)
 class CleanupTest {

@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 import org.postgresql.PGConnection;
 
-/** Tests what clients and the test see of the server. Each seed runs twice, so these tests also check determinism. */
+/** Tests the server's behaviour as clients and tests observe it. Each seed runs twice, so these tests also check determinism. */
 @NeedsPostgres
 class ServerTest {
     private static final Schema SCHEMA = Schema.resources("db/migration/V1__account.sql");

@@ -10,7 +10,7 @@ package dev.ariadne.sim.schedule;
  */
 public record SiteCoverage(
         int machine, String site, Use use, String called, long passes, long firstNanos, boolean isOwn) {
-    /** What a thread does at a site. */
+    /** The kind of operation that a thread performs at a site. */
     public enum Use {
         MEMORY,
         RECEIVE,
