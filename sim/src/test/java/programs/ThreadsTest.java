@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,6 +57,9 @@ class ThreadsTest {
             sim.runFor(Duration.ofSeconds(10));
         });
         assertThat(printed).endsWith("1 vector: true");
+        assertThat(Thread.getAllStackTraces().values())
+                .as("stacks of killed threads that are still alive")
+                .noneMatch(stack -> Arrays.toString(stack).contains(MonitorCases.class.getName()));
     }
 
     @Test

@@ -24,13 +24,10 @@ final class JvmMonitors {
             thread.threads.relay.carriers().settle();
             lock = awaited(thread, real);
         }
-        if (lock == null) {
-            return null;
-        }
-        Object taken = thread.threads.monitors.taken(thread, lock.getIdentityHashCode(), lock.getClassName());
-        return taken == null
-                ? thread.threads.shared.taken(thread, lock.getIdentityHashCode(), lock.getClassName())
-                : taken;
+        // A thread also blocks briefly while a waiting thread passes through the monitor. That block ends by itself.
+        return lock == null
+                ? null
+                : thread.threads.shared.heldInJvm(thread, lock.getIdentityHashCode(), lock.getClassName());
     }
 
     private static @Nullable LockInfo awaited(SimThread thread, Thread real) {

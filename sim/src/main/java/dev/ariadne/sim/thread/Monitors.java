@@ -139,13 +139,10 @@ public final class Monitors {
         return true;
     }
 
-    /** Returns whether the object's monitor is free or is held by the given thread. */
-    boolean isFree(SimThread thread, Object object) {
-        if (size == 0) {
-            return true;
-        }
+    /** Returns whether a thread other than the given one holds the object's JVM monitor. */
+    boolean isHeldInJvm(SimThread thread, Object object) {
         Monitor monitor = find(object);
-        return monitor == null || monitor.owner == null || monitor.owner == thread;
+        return monitor != null && monitor.owner != null && monitor.owner != thread && monitor.owner.holdsInJvm(object);
     }
 
     /** Returns whether no other thread wants the object's monitor, so that the given thread can acquire it without publishing the acquisition. */
@@ -157,15 +154,25 @@ public final class Monitors {
         return monitor == null || monitor.owner == thread || (monitor.owner == null && monitor.entering.isEmpty());
     }
 
-    /** Returns the object with the given hash and class whose monitor another thread holds. */
+    /**
+     * Returns the object with the given hash and class whose JVM monitor another thread holds. The driver calls this method while the given thread
+     * may be changing the table, so it reads each field only once.
+     */
     @Nullable
-    Object taken(SimThread thread, int hash, String className) {
+    Object heldInJvm(SimThread thread, int hash, String className) {
+        @Nullable Object[] all = objects;
         for (Monitor monitor : table) {
-            if (monitor.owner != null
-                    && monitor.owner != thread
-                    && monitor.object().getClass().getName().equals(className)
-                    && HashHooks.existingHash(monitor.object()) == hash) {
-                return monitor.object();
+            SimThread owner = monitor == null ? null : monitor.owner;
+            if (owner == null || owner == thread) {
+                continue;
+            }
+            for (Object object : all) {
+                if (object != null
+                        && owner.holdsInJvm(object)
+                        && object.getClass().getName().equals(className)
+                        && HashHooks.existingHash(object) == hash) {
+                    return object;
+                }
             }
         }
         return null;

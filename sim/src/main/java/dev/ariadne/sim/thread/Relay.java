@@ -6,6 +6,7 @@ import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.World;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public final class Relay {
 
     /** The thread that has the turn, or had it last. */
     private volatile @Nullable SimThread running;
+
+    /** The number of turns so far. It may overflow. */
+    private final AtomicInteger turns = new AtomicInteger();
 
     /** Whether the bookkeeping after a turn is still pending. */
     private boolean isOpen;
@@ -70,6 +74,7 @@ public final class Relay {
     /** Gives a thread the turn. If a yielding thread is running the current event, the handover happens when that event is complete. */
     void turn(SimThread next) {
         running = next;
+        turns.incrementAndGet();
         isOpen = true;
         if (!isMoved) {
             first = next;
@@ -140,8 +145,14 @@ public final class Relay {
                 : Optional.of(last.thread().getName() + " on " + last.threads.owner.name());
     }
 
-    boolean isMoved() {
-        return isMoved;
+    /** Returns the number of the current turn. */
+    int turns() {
+        return turns.get();
+    }
+
+    /** Returns whether the turn with the given number has not ended yet. */
+    boolean isDuring(int turn) {
+        return !isMoved && turns.get() == turn;
     }
 
     /** Makes the next thread that yields return control to the driver. */

@@ -199,6 +199,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         driver = Continuations.carrier();
         resume();
         for (long nanos = LOOK_NANOS; !toWorld.take(nanos); nanos = Math.min(2 * nanos, 100 * LOOK_NANOS)) {
+            int turn = threads.relay.turns();
             SimThread running = killed ? this : threads.relay.running(this);
             if (Thread.interrupted()) { // the exceptions below report the interrupt
                 threads.relay.recall();
@@ -208,16 +209,19 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
                 }
                 throw new SpinningError(running);
             }
-            if (running.isKeptOut()) {
+            if (running.isKeptOut(turn)) {
                 return;
             }
         }
     }
 
-    /** Returns whether this thread is blocked on a JVM monitor that another thread of the run holds. If so, queues it for the monitor. */
-    private boolean isKeptOut() {
+    /**
+     * Returns whether this thread is blocked on a JVM monitor that another thread of the run holds. If so, queues it for the monitor. This thread
+     * may be running during the check, so the result counts only if the given turn has lasted throughout.
+     */
+    private boolean isKeptOut(int turn) {
         Object keptFrom = JvmMonitors.keepOut(this);
-        if (keptFrom == null || threads.relay.isMoved()) {
+        if (keptFrom == null || !threads.relay.isDuring(turn)) {
             return false;
         }
         needs = keptFrom;
@@ -242,7 +246,12 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** Returns whether the real thread is unable to continue or to end until another live thread releases a monitor. */
     boolean isHeldUp() {
         Object needed = needs;
-        return needed != null && !(threads.monitors.isFree(this, needed) && threads.shared.isFree(this, needed));
+        return needed != null && threads.shared.isHeldInJvm(this, needed);
+    }
+
+    /** Returns whether the real thread holds the object's JVM monitor, and so keeps it until this thread's next turn. */
+    boolean holdsInJvm(Object object) {
+        return needs != object && jdkMonitors.holds(object);
     }
 
     /** Makes this thread unwind its stack. Code that runs during the unwinding has no effect on the simulation. */
