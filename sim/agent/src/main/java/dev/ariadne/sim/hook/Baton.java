@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Baton {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long STATE = UNSAFE.objectFieldOffset(Baton.class, "state");
+    private static final Object GIVEN = new Object();
 
-    private volatile boolean isGiven;
-
-    /** The monitor on which the receiving thread waits, or null if that thread parks. */
-    private volatile @Nullable Object awaitedOn;
+    /** {@link #GIVEN}, or the monitor on which the receiving thread waits, or null if that thread parks or is not waiting. */
+    private volatile @Nullable Object state;
 
     /** Parks the real thread for at most 0.1 ms. */
     public static void rest() {
@@ -22,14 +22,16 @@ public final class Baton {
 
     /** Gives the baton to a thread, which takes it now or later. */
     public void give(Thread thread) {
-        isGiven = true;
-        Object object = awaitedOn;
-        if (object == null) {
+        Object monitor = UNSAFE.compareAndExchangeReference(this, STATE, null, GIVEN);
+        if (monitor == null || monitor == GIVEN) {
             UNSAFE.unpark(thread);
-        } else {
-            synchronized (object) {
-                object.notifyAll();
-            }
+            return;
+        }
+        // The receiver must not continue before this block has ended. It could keep the monitor across its next wait,
+        // and this thread would then be blocked here.
+        synchronized (monitor) {
+            state = GIVEN;
+            monitor.notifyAll();
         }
     }
 
@@ -38,41 +40,40 @@ public final class Baton {
      * arrives.
      */
     public boolean take() {
-        while (!isGiven) {
+        while (state != GIVEN) {
             Thread thread = Thread.currentThread();
             if (Guest.of(thread) == null && thread.isInterrupted()) {
                 return false;
             }
             UNSAFE.park(false, 0L);
         }
-        isGiven = false;
+        state = null;
         return true;
     }
 
     /** Waits for the baton, and releases a real monitor of the current thread during the wait. */
     public void takeWithout(Object monitor) {
-        awaitedOn = monitor;
-        while (!isGiven) {
+        UNSAFE.compareAndSetReference(this, STATE, null, monitor);
+        while (state != GIVEN) {
             try {
                 monitor.wait();
             } catch (InterruptedException e) {
                 throw new AssertionError("a simulated thread was interrupted for real", e);
             }
         }
-        awaitedOn = null;
-        isGiven = false;
+        state = null;
     }
 
     /** Waits for the baton with a timeout in real time. Returns whether the baton was given. */
     public boolean take(long nanos) {
         long end = System.nanoTime() + nanos;
-        for (long left = nanos; !isGiven && left > 0; left = end - System.nanoTime()) {
+        for (long left = nanos; state != GIVEN && left > 0; left = end - System.nanoTime()) {
             UNSAFE.park(false, Math.min(left, 10_000_000L)); // returns at once if the thread is interrupted
         }
-        if (!isGiven) {
+        if (state != GIVEN) {
             return false; // a baton that arrives now is left for the next call
         }
-        isGiven = false;
+        state = null;
         return true;
     }
 }
