@@ -15,6 +15,9 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the bridge with a server that is a plain object, so that no native code is needed. */
 class BridgeTest {
@@ -142,6 +145,31 @@ class BridgeTest {
                     return null;
                 }));
         assertThat(sim.call(() -> exchange(""))).isEqualTo("news");
+    }
+
+    @SimTest(seeds = 1) // the first seed has no spurious wake-ups
+    @EnabledOnOs(OS.LINUX)
+    void the_exit_of_a_real_process_does_not_wake_a_simulated_thread(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        for (int i = 0; i < 5; i++) {
+            long parkedNanos = sim.call(() -> {
+                bridge.call(server -> runProcess());
+                long start = System.nanoTime();
+                LockSupport.parkNanos(1_000_000_000);
+                return System.nanoTime() - start;
+            });
+            assertThat(parkedNanos).isGreaterThanOrEqualTo(1_000_000_000);
+        }
+    }
+
+    private static int runProcess() throws IOException {
+        Process process = new ProcessBuilder("cat").start();
+        process.getOutputStream().close();
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
     }
 
     @SimTest(seeds = 2)

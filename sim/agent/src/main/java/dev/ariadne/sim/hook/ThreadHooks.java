@@ -299,9 +299,17 @@ public final class ThreadHooks {
                 current.adopt((Thread) thread);
             }
             unsafe.unpark(thread);
-        } else {
+        } else if (!isProcessReaper(Thread.currentThread())) {
             guest.unpark();
         }
+    }
+
+    /**
+     * Returns whether the thread is the one with which the JDK reports the exit of a real process. A simulated thread that waits for such a process
+     * polls (see {@link #park}). If the reaper unparked it, its next simulated wait would end early, depending on real time.
+     */
+    private static boolean isProcessReaper(Thread thread) {
+        return Guest.of(thread) == null && thread.getName().startsWith("process reaper");
     }
 
     /** Called before the program uses a class through which threads communicate. */
