@@ -38,7 +38,7 @@ interface Body {
 
         @Override
         public ProgramSpace takeSpace(ProgramSource program) {
-            return program.take();
+            return program.take(className);
         }
 
         @Override

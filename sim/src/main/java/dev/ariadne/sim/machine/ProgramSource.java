@@ -95,18 +95,29 @@ final class ProgramSource {
         return classes;
     }
 
-    /** Returns a set of classes for one process. The process must return them when it ends. */
-    ProgramSpace take() {
+    /**
+     * Returns a set of classes for one process. The process must return them when it ends.
+     *
+     * <p>A set that last ran the same main class is preferred. Otherwise, in a test with several programs, every set would eventually load and compile
+     * the classes of all of them.
+     */
+    ProgramSpace take(String mainClass) {
         ProgramSpace space;
         synchronized (idle) {
-            space = idle.poll();
+            space = idle.stream()
+                    .filter(candidate -> candidate.lastMainClass.equals(mainClass))
+                    .findFirst()
+                    .orElse(idle.peek());
+            idle.remove(space);
         }
-        return space == null ? new ProgramSpace(this) : space;
+        space = space == null ? new ProgramSpace(this) : space;
+        space.lastMainClass = mainClass;
+        return space;
     }
 
     /** Returns classes for one run of a test, and for the processes that run its code. */
     ProgramSpace takeForTest() {
-        ProgramSpace space = forTests.take();
+        ProgramSpace space = forTests.take("");
         space.separateProcesses();
         return space;
     }

@@ -53,6 +53,9 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     private final List<Class<?>> defined = Collections.synchronizedList(new ArrayList<>());
     private volatile @Nullable String reuseObstacle;
 
+    /** The main class of the latest process that used these classes, or an empty string. */
+    volatile String lastMainClass = "";
+
     ProgramSpace(ProgramSource program) {
         super(program.parent());
         this.program = program;
