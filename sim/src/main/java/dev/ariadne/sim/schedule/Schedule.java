@@ -149,11 +149,6 @@ public final class Schedule {
         ownPackages.add(className.substring(0, 1 + (second < 0 ? first : second)));
     }
 
-    /** Treats the classes whose names begin with the prefix like the test's own code. Sites that a machine has already reached do not change. */
-    public void declareOwnPrefix(String prefix) {
-        ownPackages.add(prefix);
-    }
-
     long now() {
         return world.now();
     }

@@ -14,6 +14,9 @@ import java.util.Set;
  * 40 points to be reported. The weights are chosen so that a mere consequence of a fault stays below that threshold, and one independent piece of
  * evidence lifts it above the threshold. Examples of such evidence are that the failure's message quotes the affected data, or that shrinking has
  * kept the fault.
+ *
+ * <p>One fault can have several effects that all reach the threshold. A partition, for example, can both expire a lock and lose a response. The
+ * {@link DisputedValues} of the failure decide between such findings.
  */
 public final class Causes {
     private static final int CAUSES_MAX = 3;
@@ -21,6 +24,17 @@ public final class Causes {
 
     /** A finding is dropped if it has less than this share of the best score. */
     private static final double SHARE_MIN = 0.6;
+
+    /** The points for a finding whose steps involve a disputed value. They outweigh the differences between the analyses of a fault's effects. */
+    private static final int DISPUTED_VALUE_SCORE = 60;
+
+    /** The effects of faults that a correct program tolerates. */
+    private static final Set<Cause.Kind> OFTEN_HARMLESS = EnumSet.of(
+            Cause.Kind.LOST_RESPONSE,
+            Cause.Kind.TIMEOUT,
+            Cause.Kind.PAUSE,
+            Cause.Kind.EXPIRED_LOCK,
+            Cause.Kind.DUAL_WRITE);
 
     private Causes() {}
 
@@ -49,6 +63,12 @@ public final class Causes {
         for (CauseFinder finder : chronicle.attachments(CauseFinder.class)) {
             found.addAll(finder.find(chronicle, run.isEveryFaultSuspect()));
         }
+        found.removeIf(cause -> cause.score() < SCORE_MIN);
+        DisputedValues disputed = run.disputed;
+        chronicle.activities().stream()
+                .flatMap(activity -> disputed.in(activity).stream())
+                .findFirst()
+                .ifPresent(example -> found.replaceAll(cause -> weigh(cause, disputed, example)));
         found.sort(Comparator.comparingInt(Cause::score)
                 .thenComparingLong(Cause::time)
                 .reversed());
@@ -56,12 +76,28 @@ public final class Causes {
         List<Cause> likely = new ArrayList<>();
         Set<Cause.Kind> seen = EnumSet.noneOf(Cause.Kind.class);
         for (Cause cause : found) {
-            boolean isStrong = cause.score()
-                    >= Math.max(SCORE_MIN, SHARE_MIN * found.get(0).score());
+            boolean isStrong = cause.score() >= SHARE_MIN * found.get(0).score();
             if (isStrong && likely.size() < CAUSES_MAX && seen.add(cause.kind())) {
                 likely.add(cause);
             }
         }
         return List.copyOf(likely);
+    }
+
+    /**
+     * Raises the score of a finding that involves a disputed value. Adds a caveat to a finding that does not, and that may be harmless.
+     *
+     * @param example a disputed value that occurs in the run's data
+     */
+    private static Cause weigh(Cause cause, DisputedValues disputed, String example) {
+        int score = cause.score();
+        List<String> details = new ArrayList<>(cause.details());
+        if (cause.activities().stream().anyMatch(step -> disputed.in(step).isPresent())) {
+            score += DISPUTED_VALUE_SCORE;
+        } else if (OFTEN_HARMLESS.contains(cause.kind())) {
+            details.add("This may be unrelated: the failure is about \"" + example + "\", which these steps do not mention.");
+        }
+        return new Cause(
+                cause.kind(), cause.machine(), cause.time(), cause.summary(), details, cause.activities(), score, cause.table());
     }
 }

@@ -5,6 +5,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,10 +15,8 @@ final class Evidence {
     /** A failure that comes this soon after an activity is probably connected with it. */
     private static final long SOON_NANOS = 100_000_000;
 
-    /** Matches a word that is specific enough to identify data, such as {@code order-17}. */
-    private static final Pattern IDENTIFIER = Pattern.compile("(?=[\\w-]*\\d)\\w[\\w-]{2,}\\w");
-
     final Disruptions disruptions;
+    final DisputedValues disputed;
     private final Chronicle chronicle;
     private final List<Activity> activities;
     private final String failure;
@@ -31,6 +30,7 @@ final class Evidence {
         failureTime = chronicle.violation().map(Event::time).orElse(Long.MAX_VALUE);
         activities = chronicle.activities();
         disruptions = new Disruptions(chronicle);
+        disputed = DisputedValues.of(chronicle);
     }
 
     List<Activity> activities() {
@@ -80,24 +80,16 @@ final class Evidence {
 
     /** Returns whether the failure's message contains the given text, other than as part of a longer word or number. */
     boolean failureContains(String text) {
-        for (int at = failure.indexOf(text); at >= 0 && !text.isEmpty(); at = failure.indexOf(text, at + 1)) {
-            if (!isWordCharacter(at - 1) && !isWordCharacter(at + text.length())) {
-                return true;
-            }
-        }
-        return false;
+        return DisputedValues.containsWord(failure, text);
     }
 
-    private boolean isWordCharacter(int at) {
-        return at >= 0 && at < failure.length() && Character.isLetterOrDigit(failure.charAt(at));
-    }
-
-    /** Returns whether the failure's message quotes a line or an identifier from an excerpt of data. */
+    /** Returns whether the failure's message quotes a line or an identifier from an excerpt of data, other than as a correct element of a collection. */
     boolean failureQuotes(String excerpt) {
+        Predicate<String> isQuoted = text -> DisputedValues.containsWord(disputed.relevantText(), text);
         for (String line :
                 Splitter.on("\\n").trimResults().split(Excerpts.payload(excerpt).replace("\\r", ""))) {
-            if ((line.length() >= 4 && failureContains(line))
-                    || IDENTIFIER.matcher(line).results().anyMatch(word -> failureContains(word.group()))) {
+            if ((line.length() >= 4 && isQuoted.test(line))
+                    || DisputedValues.IDENTIFIER.matcher(line).results().anyMatch(word -> isQuoted.test(word.group()))) {
                 return true;
             }
         }

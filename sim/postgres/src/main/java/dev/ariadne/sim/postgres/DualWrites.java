@@ -2,6 +2,7 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.CauseFinder;
+import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -25,6 +26,7 @@ final class DualWrites implements CauseFinder {
     // The program may send the message after its restart, so a missing message is not evidence by itself.
     private static final int BASE_SCORE = 35;
     private static final int SUSPECT_FAULT_SCORE = 55;
+    private static final int DISPUTED_VALUE_SCORE = 15;
 
     private static final long FOLLOWS_WITHIN_NANOS = 20_000_000;
     private static final int EXAMPLES_MIN = 3;
@@ -79,9 +81,12 @@ final class DualWrites implements CauseFinder {
         }
         // The program may run several transactions for one request before it sends the message. The message then
         // belongs to the last transaction.
+        DisputedValues disputed = DisputedValues.of(chronicle);
+        int score = BASE_SCORE + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0);
         return losses.stream()
-                .min(Comparator.comparingLong(loss -> loss.habit.typical.delayNanos))
-                .map(loss -> explain(loss, BASE_SCORE + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)))
+                .min(Comparator.comparing((Loss loss) -> !loss.transaction.writesAnyOf(disputed))
+                        .thenComparingLong(loss -> loss.habit.typical.delayNanos))
+                .map(loss -> explain(loss, score + (loss.transaction.writesAnyOf(disputed) ? DISPUTED_VALUE_SCORE : 0)))
                 .stream()
                 .toList();
     }
@@ -159,7 +164,8 @@ final class DualWrites implements CauseFinder {
                 loss.crash.time() / 1e9,
                 target);
         List<String> details = new ArrayList<>();
-        lost.shown(step -> step.statement().hasWritten()).stream()
+        List<Transaction.Step> steps = lost.keySteps(step -> step.statement().hasWritten());
+        steps.stream()
                 .filter(step -> step.statement().hasWritten())
                 .forEach(step -> details.add("The transaction ran " + step.statement() + step.at()));
         details.add(String.format(
@@ -172,6 +178,6 @@ final class DualWrites implements CauseFinder {
         details.add("To prevent this, store the message in the same transaction (an outbox), and send it from there.");
         Activity commit = commit(lost);
         return new Cause(
-                Cause.Kind.DUAL_WRITE, commit.machine(), committedAt(lost), summary, details, List.of(commit), score);
+                Cause.Kind.DUAL_WRITE, commit.machine(), committedAt(lost), summary, details, Transaction.sends(steps, List.of()), score);
     }
 }

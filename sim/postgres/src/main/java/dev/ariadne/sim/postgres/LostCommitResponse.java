@@ -2,16 +2,34 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.MachineFault;
-import java.util.ArrayDeque;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The fault of {@link Postgres#lostCommitResponse}. Each instance of the fault affects at most one commit. */
+/**
+ * The fault of {@link Postgres#lostCommitResponse}. Each instance of the fault affects at most one commit.
+ *
+ * <p>A fault lets a random number of commits pass first. Faults mostly begin while a service is idle or has just received a request, so the next
+ * commit is nearly always the first one of a request.
+ */
 final class LostCommitResponse implements MachineFault {
+    /** A fault skips fewer than 2^n commits, where n is a random number below this constant. */
+    private static final int SKIP_OCTAVES = 4;
+
+    /** @param commit the number of the commit whose response is to be lost */
+    private record Armed(Runnable onEffect, long commit) {}
+
+    private final World world;
     private final Machine machine;
 
-    /** The callbacks of the faults that have begun, and have neither ended nor affected a commit. */
-    private final ArrayDeque<Runnable> armed = new ArrayDeque<>();
+    /** The faults that have begun, and have neither ended nor affected a commit. */
+    private final List<Armed> armed = new ArrayList<>();
 
-    LostCommitResponse(Machine machine) {
+    private long commits;
+
+    LostCommitResponse(World world, Machine machine) {
+        this.world = world;
         this.machine = machine;
     }
 
@@ -28,20 +46,25 @@ final class LostCommitResponse implements MachineFault {
 
     @Override
     public void begin(Runnable onEffect) {
-        armed.add(onEffect);
+        // The choice depends only on the time, so it stays the same when shrinking removes other faults.
+        Draws draws = world.draws("postgres.lost-commit-response", machine.id(), world.now());
+        armed.add(new Armed(onEffect, commits + 1 + draws.nextInt(1 << draws.nextInt(SKIP_OCTAVES))));
     }
 
     @Override
     public void end(Runnable onEffect) {
-        armed.remove(onEffect);
+        armed.removeIf(fault -> fault.onEffect.equals(onEffect));
     }
 
     /** Returns whether the response to the commit that has just succeeded must be lost. */
     boolean strikes() {
-        Runnable onEffect = armed.poll();
-        if (onEffect != null) {
-            onEffect.run();
+        commits++;
+        for (int i = 0; i < armed.size(); i++) {
+            if (armed.get(i).commit <= commits) {
+                armed.remove(i).onEffect.run();
+                return true;
+            }
         }
-        return onEffect != null;
+        return false;
     }
 }

@@ -4,6 +4,7 @@ import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.postgres.Transaction.Step;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.CauseFinder;
+import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class LostCommits implements CauseFinder {
     private static final int BASE_SCORE = 35;
     private static final int SUSPECT_FAULT_SCORE = 30;
     private static final int RETRY_SCORE = 35;
-    private static final int QUOTED_VALUE_SCORE = 15;
+    private static final int DISPUTED_VALUE_SCORE = 15;
 
     /**
      * How a client's wait for a response ended.
@@ -48,7 +48,7 @@ final class LostCommits implements CauseFinder {
         List<Transaction> writers = history.committed(chronicle).stream()
                 .filter(transaction -> !transaction.writes().isEmpty())
                 .toList();
-        String failure = chronicle.violation().map(Event::text).orElse("");
+        DisputedValues disputed = DisputedValues.of(chronicle);
         Map<ClientConnection, List<Activity>> activities = new HashMap<>();
         List<Cause> causes = new ArrayList<>();
         for (Transaction lost : writers) {
@@ -60,7 +60,7 @@ final class LostCommits implements CauseFinder {
                 int score = BASE_SCORE
                         + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)
                         + (retry != null ? RETRY_SCORE : 0)
-                        + (values(lost).stream().anyMatch(value -> quotes(failure, value)) ? QUOTED_VALUE_SCORE : 0);
+                        + (lost.writesAnyOf(disputed) ? DISPUTED_VALUE_SCORE : 0);
                 causes.add(explain(chronicle.nameOf(server), lost, outcome, retry, score));
             }
         }
@@ -148,14 +148,6 @@ final class LostCommits implements CauseFinder {
 
     private static Stream<SqlToken> tokens(Transaction transaction) {
         return transaction.writes().stream().flatMap(step -> SqlToken.split(step.statement().sql).stream());
-    }
-
-    private static boolean quotes(String failure, String positionAndValue) {
-        String value = positionAndValue.substring(positionAndValue.indexOf('=') + 1);
-        return value.length() >= 3
-                && Pattern.compile("(?<![\\w-])" + Pattern.quote(value) + "(?![\\w-])")
-                        .matcher(failure)
-                        .find();
     }
 
     private Cause explain(String database, Transaction lost, Outcome outcome, @Nullable Transaction retry, int score) {

@@ -131,10 +131,10 @@ final class LostUpdates implements CauseFinder {
                         .collect(Collectors.joining(" and "));
         List<Step> left = Stream.concat(
                         Stream.of(loss.read.step),
-                        overwriter.shown(step -> step.equals(loss.read.step) || step.equals(loss.write.step)).stream())
+                        overwriter.keySteps(step -> step.equals(loss.read.step) || step.equals(loss.write.step)).stream())
                 .distinct()
                 .toList();
-        List<Step> right = victim.shown(step -> isOfTable(step, loss.write));
+        List<Step> right = victim.keySteps(step -> isOfTable(step, loss.write));
         List<String> details = new ArrayList<>();
         details.add("A read the row" + loss.read.step.at() + ".");
         details.add("B updated it" + loss.victim.step.at() + ", and committed.");
@@ -148,8 +148,9 @@ final class LostUpdates implements CauseFinder {
                 Cause.Kind.LOST_UPDATE,
                 overwriter.client().machine(),
                 loss.write.step.statement().completedAt,
-                "Lost update of " + row + ": " + overwriter.machine() + " overwrote a change that " + victim.machine()
-                        + " had committed after " + overwriter.machine() + " read the row.",
+                "Lost update of " + row + ": transaction A on " + overwriter.machine()
+                        + " overwrote a change that transaction B on " + victim.machine()
+                        + " had committed after A read the row.",
                 details,
                 Transaction.sends(left, right),
                 SCORE,

@@ -84,8 +84,8 @@ public final class Postgres {
     }
 
     /**
-     * Returns a fault for {@code Faults.plus}: the next transaction that has changed rows commits, and its connection is then reset before the
-     * client receives the response.
+     * Returns a fault for {@code Faults.plus}: a transaction that has changed rows commits, and its connection is then reset before the
+     * client receives the response. The seed chooses one of the next eight such transactions.
      */
     public MachineFault lostCommitResponse() {
         return bridge.server().lostCommitResponse();

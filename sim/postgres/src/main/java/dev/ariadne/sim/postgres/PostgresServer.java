@@ -39,7 +39,7 @@ final class PostgresServer implements RealServer {
     private PostgresServer(Bridge<PostgresServer> bridge, Cluster image) {
         this.bridge = bridge;
         this.image = image;
-        lostCommitResponse = new LostCommitResponse(bridge.machine());
+        lostCommitResponse = new LostCommitResponse(bridge.sim().world(), bridge.machine());
         Trace trace = bridge.sim().world().trace();
         history = new History(trace.keepsActivities());
         trace.decode(bridge.machine().id(), PORT, SqlDecoder::new);

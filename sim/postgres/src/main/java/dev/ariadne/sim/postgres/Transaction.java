@@ -1,6 +1,7 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.lockstep.ClientConnection;
+import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
         return steps.stream().filter(step -> step.statement.hasWritten()).toList();
     }
 
+    boolean writesAnyOf(DisputedValues disputed) {
+        return writes().stream()
+                .anyMatch(step -> disputed.inData(step.statement.text()).isPresent());
+    }
+
     /** Returns the machine and the thread. */
     String actor() {
         return machine + (last().thread().isEmpty() ? "" : ", thread \"" + last().thread() + "\"");
@@ -60,9 +66,14 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
                 ? steps.stream()
                         .filter(step -> !step.statement.sql.equalsIgnoreCase("begin"))
                         .toList()
-                : Stream.concat(steps.stream().filter(isKey).limit(STEPS_SHOWN_MAX - 1), Stream.of(last()))
-                        .distinct()
-                        .toList();
+                : keySteps(isKey);
+    }
+
+    /** Returns the first few key steps and the commit. */
+    List<Step> keySteps(Predicate<Step> isKey) {
+        return Stream.concat(steps.stream().filter(isKey).limit(STEPS_SHOWN_MAX - 1), Stream.of(last()))
+                .distinct()
+                .toList();
     }
 
     /** Returns the rows of a table with two columns, in the order in which the server completed the statements. */

@@ -7,9 +7,11 @@ import dev.ariadne.sim.redis.Leases.Lease;
 import dev.ariadne.sim.redis.Leases.Request;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.CauseFinder;
+import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,20 +39,24 @@ final class ExpiredLocks implements CauseFinder {
 
     private record Pause(long start, long end) {}
 
+    /** The effects with which the first holder and another machine did the same work. */
+    private record Duplicate(Activity ofHolder, Activity ofOther) {}
+
     @Override
     public List<Cause> find(Chronicle chronicle, boolean isEveryFaultSuspect) {
         List<Event> events = chronicle.events().stream()
                 .filter(event -> PROCESS_EVENTS.contains(event.kind()))
                 .toList();
+        DisputedValues disputed = DisputedValues.of(chronicle);
         return leases.expired().stream()
                 .filter(lease -> !lease.isShared && lease.successor != null)
                 .sorted(Comparator.comparingLong(lease -> -lease.expiresAt))
                 .limit(EXAMINED_MAX)
-                .flatMap(lease -> explain(chronicle, events, lease, isEveryFaultSuspect).stream())
+                .flatMap(lease -> explain(chronicle, events, lease, disputed, isEveryFaultSuspect).stream())
                 .toList();
     }
 
-    private Optional<Cause> explain(Chronicle chronicle, List<Event> events, Lease lease, boolean isEveryFaultSuspect) {
+    private Optional<Cause> explain(Chronicle chronicle, List<Event> events, Lease lease, DisputedValues disputed, boolean isEveryFaultSuspect) {
         Request first = lease.acquisition;
         Request second = lease.successor == null ? null : lease.successor.acquisition;
         if (first == null || second == null || first.machine() == second.machine() || !canLock(first.command())) {
@@ -88,16 +94,29 @@ final class ExpiredLocks implements CauseFinder {
         evidence.add(second, other + " acquired the lock with " + second.command());
         long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
         long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
-        firstEffect(chronicle, first.machine(), actsFrom, actsUntil, lease.key)
-                .ifPresent(
-                        effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+        List<Activity> work = work(chronicle, first, actsUntil, lease.key);
+        Optional<Duplicate> duplicate = duplicate(chronicle, work, second, disputed);
+        Optional<Activity> lateWork = duplicate
+                .map(Duplicate::ofHolder)
+                .or(() -> work.stream().filter(effect -> effect.time() >= actsFrom).findFirst());
+        lateWork.ifPresent(effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+        duplicate
+                .map(Duplicate::ofOther)
+                .ifPresent(effect -> evidence.add(
+                        effect.time(), effect, chronicle.nameOf(effect.machine()) + " also ran " + describe(effect)));
         if (reliesOnLock && late != null) {
             String action = lease.hasDeletedLate
                     ? " deleted the lock of another holder with "
                     : " still relied on the lock in ";
             evidence.add(late, holder + action + late.command());
         }
-        int score = 10 + (pause != null ? 25 : 0) + (reliesOnLock ? 35 : 0) + (isEveryFaultSuspect ? 30 : 0);
+        // An expiry is harmless if the holder does nothing afterwards except for a release that has no effect.
+        boolean hasActed = reliesOnLock && (lateWork.isPresent() || lease.hasDeletedLate);
+        int score = 10
+                + (pause != null ? 25 : 0)
+                + (hasActed ? 35 : 0)
+                + (duplicate.isPresent() ? 35 : 0)
+                + (isEveryFaultSuspect ? 30 : 0);
         String summary = "The Redis lock " + Display.quoted(lease.key)
                 + (lease.isLost ? " was lost in a restart at " : " expired at ") + seconds(lease.expiresAt)
                 + " while its holder " + holder + (pause != null ? " was paused" : " was still working") + ", and "
@@ -143,14 +162,48 @@ final class ExpiredLocks implements CauseFinder {
         return null;
     }
 
-    /** Returns the first request or file change of a machine in an interval, apart from its commands for the lock. */
-    private static Optional<Activity> firstEffect(Chronicle chronicle, int machine, long from, long to, String key) {
+    /**
+     * Returns the requests and file changes that the holder made between its acquisition and the given time, apart from its commands for the lock. The
+     * machine's other threads do not hold the lock, so their effects are left out.
+     */
+    private static List<Activity> work(Chronicle chronicle, Request acquisition, long until, String key) {
+        Activity send = sendOf(chronicle, acquisition);
+        Origin holder = send == null ? Origin.NONE : send.origin();
+        // If an event loop has sent the command, the thread that holds the lock is unknown.
+        boolean isThreadKnown = !holder.thread().isEmpty() && !holder.isIndirect();
         return chronicle.activities().stream()
-                .filter(activity ->
-                        activity.machine() == machine && activity.kind().isEffect())
-                .filter(activity -> activity.time() >= from && activity.time() <= to)
-                .filter(activity -> !activity.text().contains(key))
-                .findFirst();
+                .filter(effect -> effect.machine() == acquisition.machine() && effect.kind().isEffect())
+                .filter(effect -> effect.time() >= acquisition.time() && effect.time() <= until)
+                .filter(effect -> !isThreadKnown
+                        || effect.origin().isIndirect()
+                        || effect.origin().thread().equals(holder.thread()))
+                .filter(effect -> !effect.text().contains(key))
+                .toList();
+    }
+
+    /** Finds an effect of the holder on a disputed value that another machine performed too, from the same source line, after the lock had passed on. */
+    private static Optional<Duplicate> duplicate(
+            Chronicle chronicle, List<Activity> work, Request successor, DisputedValues disputed) {
+        for (Activity own : work) {
+            Optional<String> value = disputed.in(own);
+            if (value.isEmpty() || own.origin().line().isEmpty()) {
+                continue;
+            }
+            for (Activity other : chronicle.activities()) {
+                if (other.time() >= successor.time()
+                        && other.machine() != own.machine()
+                        && other.kind() == own.kind()
+                        && other.origin().line().equals(own.origin().line())
+                        && disputed.in(other).equals(value)) {
+                    return Optional.of(new Duplicate(own, other));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static @Nullable Activity sendOf(Chronicle chronicle, Request request) {
+        return request.client().sends(chronicle).containing(request.position(), request.time());
     }
 
     private static String describe(Activity effect) {
@@ -175,7 +228,7 @@ final class ExpiredLocks implements CauseFinder {
         }
 
         void add(Request request, String text) {
-            add(request.time(), request.client().sends(chronicle).containing(request.position(), request.time()), text);
+            add(request.time(), sendOf(chronicle, request), text);
         }
 
         void add(long time, @Nullable Activity activity, String text) {
