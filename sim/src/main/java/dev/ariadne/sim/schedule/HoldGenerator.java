@@ -119,7 +119,7 @@ final class HoldGenerator {
                 return begin(site, context, thread, draws);
             }
         }
-        return site.rules.isEmpty() ? Schedule.NO_HOLD : repeat(site, context, thread);
+        return site.rules == null ? Schedule.NO_HOLD : repeat(site, site.rules, context, thread);
     }
 
     private long begin(Site site, long context, int thread, Draws draws) {
@@ -134,14 +134,14 @@ final class HoldGenerator {
         return nanos;
     }
 
-    private long repeat(Site site, long context, int thread) {
-        for (Rule rule : site.rules) {
+    private long repeat(Site site, List<Rule> rules, long context, int thread) {
+        for (Rule rule : rules) {
             if (rule.context == context && rule.lastThread != thread) {
                 rule.lastThread = thread;
                 if (rule.repeatsLeft-- > 0 && charge(rule.nanos)) {
                     return rule.nanos;
                 }
-                site.rules = List.of();
+                site.rules = null;
                 break;
             }
         }

@@ -25,6 +25,7 @@ public final class MachineSites {
 
     private final Map<String, Site> variants = new LinkedHashMap<>();
     private final Map<String, Pending> pending = new LinkedHashMap<>();
+    private boolean hasPendingVariant;
 
     MachineSites(Schedule schedule, int machine) {
         this.schedule = schedule;
@@ -55,6 +56,11 @@ public final class MachineSites {
         return site;
     }
 
+    /** Returns whether the search or a fault uses the variants of {@link #withCallers}. Finding the callers takes a stack walk. */
+    public boolean needsCallers() {
+        return hasPendingVariant || schedule.isSearched();
+    }
+
     /** Returns the variant of a site for one chain of callers, given as a hash. The variant's name ends with a tilde and that hash. */
     public Site withCallers(Site site, int callers) {
         return variants.computeIfAbsent(
@@ -69,6 +75,7 @@ public final class MachineSites {
     }
 
     Pending pendingAt(String name) {
+        hasPendingVariant |= name.contains("~");
         return pending.computeIfAbsent(name, any -> {
             Pending created = new Pending();
             reached.stream().filter(site -> site.name.equals(name)).forEach(site -> site.pending = created);

@@ -24,6 +24,10 @@ public final class Schedule {
     private final Map<Integer, MachineSites> machines = new TreeMap<>();
     private final Set<String> ownPackages = new LinkedHashSet<>();
     private final List<Switch> recorded = new ArrayList<>();
+
+    /** Every third seed, starting with seed 1, is a baseline that uses only preemptions. */
+    private final boolean isBaseline;
+
     private Scheduling scheduling;
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
     private long planEnd = Long.MAX_VALUE;
@@ -33,6 +37,7 @@ public final class Schedule {
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
         this.scheduling = scheduling;
+        isBaseline = Math.floorMod(world.seed(), 3) == 1;
     }
 
     public Scheduling scheduling() {
@@ -77,22 +82,15 @@ public final class Schedule {
         }
     }
 
-    /**
-     * Returns the generator, or null if no holds are currently being generated. Every third seed, starting with seed 1, is a baseline that uses only
-     * preemptions.
-     */
+    /** Returns the generator, or null if no holds are currently being generated. */
     private @Nullable HoldGenerator generator() {
-        if (scheduling() != Scheduling.RANDOM || isCalm || longestHoldNanos == 0 || isBaseline()) {
+        if (isBaseline || isCalm || longestHoldNanos == 0 || scheduling() != Scheduling.RANDOM) {
             return null;
         }
         if (generator == null) {
             generator = new HoldGenerator(world, longestHoldNanos);
         }
         return generator;
-    }
-
-    private boolean isBaseline() {
-        return Math.floorMod(world.seed(), 3) == 1;
     }
 
     // Plans.
@@ -147,6 +145,11 @@ public final class Schedule {
         int first = className.indexOf('.');
         int second = className.indexOf('.', first + 1);
         ownPackages.add(className.substring(0, 1 + (second < 0 ? first : second)));
+    }
+
+    /** Returns whether a guided search reads the coverage of this run. */
+    boolean isSearched() {
+        return world.trace().signals() != null;
     }
 
     long now() {

@@ -35,8 +35,9 @@ public final class Site {
 
     long passesUntilChoice;
 
-    /** The generated holds that apply to further passes. */
-    List<HoldGenerator.Rule> rules = List.of();
+    /** The generated holds that apply to further passes, or null if there are none. */
+    @Nullable
+    List<HoldGenerator.Rule> rules;
 
     Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
         this.name = name;
@@ -65,7 +66,9 @@ public final class Site {
     }
 
     void add(HoldGenerator.Rule rule) {
-        rules = new ArrayList<>(rules);
+        if (rules == null) {
+            rules = new ArrayList<>();
+        }
         rules.add(rule);
     }
 }

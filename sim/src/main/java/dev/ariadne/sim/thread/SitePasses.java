@@ -138,7 +138,7 @@ final class SitePasses {
     void diskCall() {
         Site site = current();
         passDiskSite(site);
-        if (thread.hasExtraPoints && site.passes() <= PASSES_WITH_CALLERS) {
+        if (thread.hasExtraPoints && site.passes() <= PASSES_WITH_CALLERS && threads.sites.needsCallers()) {
             passDiskSite(SimThread.simulate(() -> threads.sites.withCallers(site, callers())));
         }
     }

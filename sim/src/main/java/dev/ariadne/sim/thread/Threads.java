@@ -61,6 +61,7 @@ public final class Threads {
     /** Whether the schedule knows the main class or the test of this process. */
     boolean isEntryKnown;
 
+    private final Trace trace;
     private final ActivityRecorder activities;
 
     /** The identity token of the process. */
@@ -110,6 +111,7 @@ public final class Threads {
         this.owner = owner;
         this.shared = shared;
         this.relay = relay;
+        trace = host.trace();
         activities = new ActivityRecorder(host, owner::isUserClass);
         schedule = relay.schedule();
         sites = schedule.sitesOf(host.id());
@@ -164,7 +166,7 @@ public final class Threads {
 
     /** Returns whether the given threads belong to this run, rather than to another run in the same JVM. */
     boolean areOfSameRun(Threads others) {
-        return host.trace() == others.host.trace();
+        return trace == others.trace;
     }
 
     public List<SimThread> alive() {
@@ -194,7 +196,7 @@ public final class Threads {
 
     void makeReady(SimThread thread) {
         detail("wakes", thread.label());
-        thread.cause = host.trace().cause();
+        thread.cause = trace.cause();
         ThreadObserver woken = thread.observer;
         ThreadObserver waker = woken == null || running == null ? null : running.observer;
         if (woken != null && waker != null && waker != woken && waker == ActivityRecorder.currentObserver()) {
@@ -224,8 +226,8 @@ public final class Threads {
         SimThread next = ready.get(at);
         ready.set(at, ready.get(ready.size() - 1));
         ready.remove(ready.size() - 1);
-        host.trace().mark(host.worldNow(), next.label(), host.id());
-        host.trace().continueFrom(next.cause);
+        trace.mark(host.worldNow(), next.label(), host.id());
+        trace.continueFrom(next.cause);
         readings = 0;
         verify(running == null, "%s runs, %s cannot", running, next);
         running = next;
@@ -255,7 +257,6 @@ public final class Threads {
 
     /** Reports a detail that does not affect the run's hash; see {@link Trace#tellsDetails}. */
     void detail(String kind, String text) {
-        Trace trace = host.trace();
         if (trace.tellsDetails()) {
             SimThread.simulate(() -> trace.tell(host.worldNow(), kind, host.id(), host.id(), text));
         }

@@ -13,7 +13,7 @@ final class OwnedLocks {
     /** Bounds the list of a thread that never releases its locks. */
     private static final int SIZE_MAX = 1_024;
 
-    private final List<AbstractOwnableSynchronizer> locks = new ArrayList<>();
+    private final ArrayList<AbstractOwnableSynchronizer> locks = new ArrayList<>();
 
     private OwnedLocks() {}
 
@@ -28,20 +28,31 @@ final class OwnedLocks {
 
     /** Moves a lock from its present owner to the next. */
     static void move(AbstractOwnableSynchronizer lock, @Nullable Thread next) {
-        List<AbstractOwnableSynchronizer> held = of(owner(lock));
-        for (int i = held.size() - 1; i >= 0; i--) {
-            if (held.get(i) == lock) {
-                held.remove(i);
-                break;
-            }
+        Thread owner = owner(lock);
+        Guest releasing = owner == null ? null : Guest.of(owner);
+        if (releasing != null && releasing.ownedLocks instanceof OwnedLocks owned) {
+            owned.remove(lock);
         }
-        Guest guest = next == null ? null : Guest.of(next);
-        if (guest != null) {
-            if (guest.ownedLocks == null) {
-                guest.ownedLocks = new OwnedLocks();
+        Guest acquiring = next == null ? null : Guest.of(next);
+        if (acquiring != null) {
+            if (acquiring.ownedLocks == null) {
+                acquiring.ownedLocks = new OwnedLocks();
             }
-            if (of(next).size() < SIZE_MAX) {
-                of(next).add(lock);
+            ((OwnedLocks) acquiring.ownedLocks).add(lock);
+        }
+    }
+
+    private void add(AbstractOwnableSynchronizer lock) {
+        if (locks.size() < SIZE_MAX) {
+            locks.add(lock);
+        }
+    }
+
+    private void remove(AbstractOwnableSynchronizer lock) {
+        for (int i = locks.size() - 1; i >= 0; i--) {
+            if (locks.get(i) == lock) {
+                locks.remove(i);
+                return;
             }
         }
     }
