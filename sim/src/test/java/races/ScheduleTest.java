@@ -3,6 +3,8 @@ package races;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.harness.Budget;
@@ -51,6 +53,20 @@ class ScheduleTest {
             work.run();
             other.join();
             System.out.println(count);
+        }
+    }
+
+    /** Two threads that use a cache from a library. */
+    public static final class Caching {
+        private Caching() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            Cache<String, String> cache =
+                    CacheBuilder.newBuilder().maximumSize(1).build();
+            Thread other = new Thread(() -> cache.put("other", "value"));
+            other.start();
+            cache.put("main", "value");
+            other.join();
         }
     }
 
@@ -141,6 +157,38 @@ class ScheduleTest {
                 .flatMap(seed -> holds(play(limited, seed)).stream().mapToLong(Switch::nanos))
                 .max()
                 .orElse(0);
+    }
+
+    @Test
+    void focus_gives_a_library_more_holds() {
+        assertThat(holdsInGuava(sim -> sim.focusOn("com.google.common"))).isGreaterThan(2 * holdsInGuava(sim -> {}));
+    }
+
+    private static long holdsInGuava(Simulation setup) {
+        Simulation caching = sim -> {
+            setup.run(sim);
+            sim.machine("app").main(Caching.class.getName());
+            sim.runFor(Duration.ofSeconds(1));
+            assertThat(sim.warnings()).isEmpty();
+        };
+        return LongStream.rangeClosed(1, 12)
+                .boxed()
+                .flatMap(seed -> holds(play(caching, seed)).stream())
+                .filter(hold -> hold.site().startsWith("com.google.common."))
+                .count();
+    }
+
+    @Test
+    void focus_on_a_package_that_never_runs_causes_a_warning() {
+        Sim sim = play(
+                misspelled -> {
+                    misspelled.focusOn("com.gogle");
+                    COUNTING.run(misspelled);
+                },
+                1);
+
+        assertThat(sim.warnings()).singleElement().asString().startsWith("focusOn(\"com.gogle\") had no effect");
+        assertThatThrownBy(() -> sim.focusOn("com.google.*")).hasMessageContaining("needs a package name");
     }
 
     @SimTest(seeds = 12)

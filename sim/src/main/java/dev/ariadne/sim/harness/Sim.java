@@ -378,6 +378,28 @@ public final class Sim {
         schedule.longestHold(atMost);
     }
 
+    /**
+     * Searches the thread schedules of a library as intensively as those of your own code. Call it before the machines run. A small package gets
+     * more holds at each line than a large one.
+     *
+     * @param packageName a package, which includes its subpackages
+     */
+    public void focusOn(String packageName) {
+        checkArgument(
+                !packageName.isEmpty() && !packageName.endsWith(".") && !packageName.contains("*"),
+                "focusOn needs a package name such as com.acme.pool, but got \"%s\".",
+                packageName);
+        String prefix = packageName + ".";
+        schedule.declareOwnPrefix(prefix);
+        atEnd(() -> {
+            if (schedule.coverage().stream()
+                    .noneMatch(site -> site.isOwn() && site.site().startsWith(prefix))) {
+                warn("focusOn(\"" + packageName + "\") had no effect, because no machine reached a new switch point"
+                        + " in that package after the call.");
+            }
+        });
+    }
+
     /** Returns the scheduling decisions of this run, and the code sites that its machines have reached. */
     @Internal
     public Schedule schedule() {

@@ -152,6 +152,11 @@ public final class Schedule {
         return world.trace().signals() != null;
     }
 
+    /** Treats the classes whose names begin with the prefix like the test's own code. Sites that a machine has already reached do not change. */
+    public void declareOwnPrefix(String prefix) {
+        ownPackages.add(prefix);
+    }
+
     long now() {
         return world.now();
     }
