@@ -7,8 +7,10 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,8 @@ final class Mappings {
     /** The mappings that are unmapped when their {@code Arena} is closed. */
     private final List<Mapping> inArenas = new ArrayList<>();
 
+    private final Set<Unmapping> unmappings = new LinkedHashSet<>();
+
     private boolean isCollectionScheduled;
 
     Mappings(SimFiles files) {
@@ -50,12 +54,39 @@ final class Mappings {
         }
     }
 
+    /**
+     * The action of a buffer's cleaner, which is a root for the garbage collector. The action refers to the whole run, including the buffer, so it
+     * is cleared when the process ends.
+     */
+    private static final class Unmapping implements Runnable {
+        @Nullable
+        Runnable action;
+
+        @Override
+        public void run() {
+            if (action != null) {
+                action.run();
+            }
+        }
+    }
+
     /** Maps an existing range of the file as a buffer. It must be called inside {@link Content#call}. */
     MappedByteBuffer buffer(Content content, MapMode mode, long position, long size) throws IOException {
         Mapping mapping = prepare(content, mode, position, size);
         MappedByteBuffer real = source(content, mapping).map(mode, position, size);
         register(files.services.address(real), size, mode, mapping);
-        return size == 0 ? real : files.services.expose(real, () -> unmap(mapping));
+        if (size == 0) {
+            return real;
+        }
+        Unmapping unmapping = new Unmapping();
+        if (mapping != null) {
+            unmappings.add(unmapping);
+            unmapping.action = () -> {
+                unmappings.remove(unmapping);
+                unmap(mapping);
+            };
+        }
+        return files.services.expose(real, unmapping);
     }
 
     /** Maps an existing range of the file as a {@code MemorySegment}. It must be called inside {@link Content#call}. */
@@ -170,6 +201,8 @@ final class Mappings {
 
     /** Passes all data written through mappings to the disk, and frees the memory. Called when the process has ended. */
     void close() throws IOException {
+        unmappings.forEach(unmapping -> unmapping.action = null);
+        unmappings.clear();
         for (PageCache cache : caches.values()) {
             cache.close();
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import programs.LoaderUser;
+import programs.MappingHolder;
 
 /** Checks that nothing in the JVM retains a class loader that the simulator no longer uses. */
 @Tag("live")
@@ -54,6 +55,28 @@ public class LoaderCollectionTest {
         } finally {
             Reference.reachabilityFence(sim);
         }
+    }
+
+    /** The cleaner of a mapping is a root for the garbage collector. If it retained its run, a batch of Kafka seeds would exhaust the heap. */
+    @Test
+    void a_mapped_file_does_not_retain_its_run() throws Exception {
+        assertCollected(List.of(runWithMapping()));
+    }
+
+    private static WeakReference<Object> runWithMapping() {
+        Sim sim = Sim.play(
+                run -> {
+                    Machine machine = run.machine("one");
+                    machine.write("/data", "x");
+                    machine.main(MappingHolder.class.getName());
+                    run.runFor(Duration.ofSeconds(1));
+                    assertThat(machine.isUp()).isTrue();
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(sim.violation()).isNull();
+        return new WeakReference<>(sim.world());
     }
 
     private static List<WeakReference<ClassLoader>> runTwiceFromFiles() throws Exception {

@@ -37,14 +37,15 @@ public final class MappingHooks {
      * Returns a buffer that shares the memory of a real mapping. The cleaner of this buffer does not unmap the memory. A program that uses the buffer
      * after cleaning it therefore cannot crash the JVM.
      *
-     * @param unmapped runs when a thread of the calling process invokes the cleaner
+     * @param unmapped runs when a thread of the calling process invokes the cleaner. The JVM keeps it until the buffer is unreachable, so it must not
+     *     refer to the run after the process has ended.
      */
     public static MappedByteBuffer expose(MappedByteBuffer real, Runnable unmapped) {
         Guest guest = Guest.of(Thread.currentThread());
         if (guest == null) {
             return real;
         }
-        Runnable unmapper = new Unmapper(real, guest.files(), unmapped);
+        Runnable unmapper = new Unmapper(real, guest.process(), unmapped);
         try {
             return (MappedByteBuffer) (real.isReadOnly() ? READ_ONLY : WRITABLE)
                     .invokeExact(real.capacity(), address(real), new FileDescriptor(), unmapper, false);
@@ -54,11 +55,11 @@ public final class MappingHooks {
     }
 
     /** Keeps the real mapping reachable for as long as the program's buffer is. */
-    private record Unmapper(MappedByteBuffer real, FileCalls owner, Runnable unmapped) implements Runnable {
+    private record Unmapper(MappedByteBuffer real, Object process, Runnable unmapped) implements Runnable {
         @Override
         public void run() {
             Guest guest = Guest.of(Thread.currentThread());
-            if (guest != null && guest.files() == owner) {
+            if (guest != null && guest.process() == process) {
                 Guest.beginOutside();
                 try {
                     unmapped.run();
