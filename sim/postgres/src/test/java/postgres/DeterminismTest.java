@@ -2,6 +2,7 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.world.Chronicle;
@@ -51,6 +52,19 @@ class DeterminismTest {
     void tracing_does_not_change_the_hash() {
         assertThat(Runs.hash(MIXED.seed(4, new Trace(line -> {}, new Chronicle()))))
                 .isEqualTo(Runs.hash(MIXED.seed(4, new Trace())));
+    }
+
+    @Test
+    void random_numbers_and_uuids_depend_on_the_seed() {
+        List<List<String>> rows = new ArrayList<>();
+        for (long seed : new long[] {1, 2, 1}) {
+            Sim.play(
+                    sim -> rows.addAll(Postgres.on(sim, "db").query("select random(), gen_random_uuid()")),
+                    seed,
+                    Budget.USUAL,
+                    new Trace());
+        }
+        assertThat(rows.get(2)).isEqualTo(rows.get(0)).doesNotContainAnyElementsOf(rows.get(1));
     }
 
     static void readsRealPath(Sim sim) {

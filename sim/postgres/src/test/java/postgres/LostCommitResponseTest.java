@@ -6,38 +6,71 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
+import dev.ariadne.sim.story.Causes;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 @NeedsPostgres
 class LostCommitResponseTest {
     @SimTest(seeds = 1)
-    void each_fault_loses_one_response_and_any_commit_of_a_request_can_be_hit(Sim sim) {
+    void fault_loses_the_responses_of_a_few_commits_until_it_ends(Sim sim) {
         Postgres db = Postgres.on(sim, "db", Schema.sql("create table step (number int)"));
-        Set<Integer> hit = new TreeSet<>();
-        for (int request = 0; request < 12; request++) {
-            db.lostCommitResponse().begin(() -> {});
-            int failed = sim.call(LostCommitResponseTest::commitUntilFailure);
-            assertThat(db.queryLong("select count(*) from step")).isEqualTo(failed);
-            db.execute("delete from step");
-            hit.add(failed);
-        }
-        assertThat(hit).contains(1, 2).hasSizeGreaterThan(2);
+        Runnable onEffect = () -> {};
+        db.lostCommitResponse().begin(onEffect);
+        List<Integer> lost = sim.call(LostCommitResponseTest::commit40Times);
+        db.lostCommitResponse().end(onEffect);
+
+        assertThat(lost).hasSizeBetween(4, 12);
+        assertThat(lost.get(0)).isLessThanOrEqualTo(2);
+        assertThat(sim.call(LostCommitResponseTest::commit40Times)).isEmpty();
+        assertThat(db.queryLong("select count(*) from step")).isEqualTo(80);
     }
 
-    /** Returns the number of the commit that threw an exception. */
-    private static int commitUntilFailure() throws SQLException {
-        try (Connection connection = Jdbc.connect()) {
-            for (int number = 1; number <= 8; number++) {
-                try {
-                    connection.createStatement().execute("insert into step values (" + number + ")");
-                } catch (SQLException e) {
-                    return number;
-                }
+    /** Returns the numbers of the commits that threw an exception. */
+    private static List<Integer> commit40Times() throws SQLException {
+        List<Integer> lost = new ArrayList<>();
+        Connection connection = Jdbc.connect();
+        for (int number = 1; number <= 40; number++) {
+            try {
+                connection.createStatement().execute("insert into step values (" + number + ")");
+            } catch (SQLException e) {
+                lost.add(number);
+                connection = Jdbc.connect();
             }
         }
-        throw new AssertionError("no response was lost");
+        return lost;
+    }
+
+    static void retryWithFewerWrites(Sim sim) {
+        Postgres db = Postgres.on(sim, "db", Schema.sql("create table charge (id text); create table paid (id text unique)"));
+        db.lostCommitResponse().begin(() -> {});
+        sim.client("shop", client -> {
+            client.retry(() -> pay("1-1"));
+            client.retry(() -> pay("1-2"));
+        });
+        sim.run();
+        assertThat(db.queryColumn("select id from charge")).containsExactlyInAnyOrder("1-1", "1-2");
+    }
+
+    private static void pay(String id) throws SQLException {
+        try (Connection connection = Jdbc.connect()) {
+            connection.setAutoCommit(false);
+            Jdbc.sql(connection, "insert into charge values (?)", id);
+            Jdbc.sql(connection, "insert into paid values (?) on conflict do nothing", id);
+            connection.commit();
+        }
+    }
+
+    @Test
+    void retry_that_repeats_only_some_writes_is_recognized() {
+        Chronicle chronicle = new Chronicle();
+        new Runs(LostCommitResponseTest.class, "retryWithFewerWrites").seed(1, new Trace(chronicle));
+
+        assertThat(Causes.of(chronicle, true).get(0).summary()).endsWith("and a retry committed the writes again.");
     }
 }

@@ -142,6 +142,14 @@ class ServerTest {
     }
 
     @SimTest(seeds = 1)
+    void the_real_server_has_no_tcp_port(Sim sim) {
+        Postgres db = Postgres.on(sim, "db");
+        assertThatThrownBy(() -> db.setting("listen_addresses", "localhost")).hasMessageContaining("must remain");
+        sim.awaitReady();
+        assertThat(db.queryColumn("show listen_addresses")).containsExactly("");
+    }
+
+    @SimTest(seeds = 1)
     void mistakes_of_the_test_are_explained(Sim sim) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
         assertThatThrownBy(() -> db.setting("autovacuum", "on")).hasMessageContaining("autovacuum must remain 'off'");

@@ -8,25 +8,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fault of {@link Postgres#lostCommitResponse}. Each instance of the fault affects at most one commit.
+ * The fault of {@link Postgres#lostCommitResponse}.
  *
- * <p>A fault lets a random number of commits pass first. Faults mostly begin while a service is idle or has just received a request, so the next
- * commit is nearly always the first one of a request.
+ * <p>Faults mostly begin while a service is idle or has just received a request, so the next commit is nearly always the first one of a request. A
+ * fault therefore hits commits at random intervals. The intervals double, so that a long fault reaches several kinds of transactions without
+ * stopping the service.
  */
 final class LostCommitResponse implements MachineFault {
-    /** A fault skips fewer than 2^n commits, where n is a random number below this constant. */
-    private static final int SKIP_OCTAVES = 4;
+    /** A fault that has begun and not ended. */
+    private static final class Active {
+        final Runnable onEffect;
+        final Draws draws;
+        long intervalMax = 1;
+        long commitsUntilLoss;
 
-    /** @param commit the number of the commit whose response is to be lost */
-    private record Armed(Runnable onEffect, long commit) {}
+        Active(Runnable onEffect, Draws draws) {
+            this.onEffect = onEffect;
+            this.draws = draws;
+            chooseNextLoss();
+        }
+
+        void chooseNextLoss() {
+            intervalMax *= 2;
+            commitsUntilLoss = 1 + draws.nextLong(intervalMax);
+        }
+    }
 
     private final World world;
     private final Machine machine;
-
-    /** The faults that have begun, and have neither ended nor affected a commit. */
-    private final List<Armed> armed = new ArrayList<>();
-
-    private long commits;
+    private final List<Active> active = new ArrayList<>();
 
     LostCommitResponse(World world, Machine machine) {
         this.world = world;
@@ -46,25 +56,25 @@ final class LostCommitResponse implements MachineFault {
 
     @Override
     public void begin(Runnable onEffect) {
-        // The choice depends only on the time, so it stays the same when shrinking removes other faults.
-        Draws draws = world.draws("postgres.lost-commit-response", machine.id(), world.now());
-        armed.add(new Armed(onEffect, commits + 1 + draws.nextInt(1 << draws.nextInt(SKIP_OCTAVES))));
+        // The choices depend only on the time, so they stay the same when shrinking removes other faults.
+        active.add(new Active(onEffect, world.draws("postgres.lost-commit-response", machine.id(), world.now())));
     }
 
     @Override
     public void end(Runnable onEffect) {
-        armed.removeIf(fault -> fault.onEffect.equals(onEffect));
+        active.removeIf(fault -> fault.onEffect.equals(onEffect));
     }
 
     /** Returns whether the response to the commit that has just succeeded must be lost. */
     boolean strikes() {
-        commits++;
-        for (int i = 0; i < armed.size(); i++) {
-            if (armed.get(i).commit <= commits) {
-                armed.remove(i).onEffect.run();
-                return true;
+        boolean isLost = false;
+        for (Active fault : active) {
+            if (--fault.commitsUntilLoss == 0) {
+                fault.chooseNextLoss();
+                fault.onEffect.run();
+                isLost = true;
             }
         }
-        return false;
+        return isLost;
     }
 }

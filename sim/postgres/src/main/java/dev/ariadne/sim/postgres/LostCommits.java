@@ -57,6 +57,7 @@ final class LostCommits implements CauseFinder {
             Outcome outcome = outcome(lost, ofClient, chronicle);
             if (outcome != null) {
                 Transaction retry = retryOf(lost, writers);
+                retry = retry != null ? retry : partialRetryOf(lost, writers, disputed);
                 int score = BASE_SCORE
                         + (isEveryFaultSuspect ? SUSPECT_FAULT_SCORE : 0)
                         + (retry != null ? RETRY_SCORE : 0)
@@ -127,6 +128,29 @@ final class LostCommits implements CauseFinder {
         return null;
     }
 
+    /**
+     * Returns a later transaction that repeats one write exactly, or null. A retry can omit some writes, because an ORM skips an update that the first
+     * attempt has already made. The repeated write must have a disputed value, or occur in no third transaction.
+     */
+    private static @Nullable Transaction partialRetryOf(Transaction lost, List<Transaction> writers, DisputedValues disputed) {
+        for (Step write : lost.writes()) {
+            String text = write.statement().text();
+            List<Transaction> repeating = writers.stream()
+                    .filter(other -> !other.equals(lost) && other.writes().stream().anyMatch(step -> isSame(step, write)))
+                    .toList();
+            for (Transaction other : repeating) {
+                if (other.last().order() > lost.last().order() && (repeating.size() == 1 || disputed.inData(text).isPresent())) {
+                    return other;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean isSame(Step one, Step other) {
+        return one.statement().sql.equals(other.statement().sql) && one.statement().text().equals(other.statement().text());
+    }
+
     /** Returns the writes without their values. */
     static List<String> shape(Transaction transaction) {
         return tokens(transaction)
@@ -152,9 +176,9 @@ final class LostCommits implements CauseFinder {
 
     private Cause explain(String database, Transaction lost, Outcome outcome, @Nullable Transaction retry, int score) {
         long committedAt = lost.last().statement().completedAt;
-        List<Step> left = lost.shown(step -> step.statement().hasWritten());
+        List<Step> left = lost.keySteps(step -> step.statement().hasWritten());
         List<Step> right =
-                retry == null ? List.of() : retry.shown(step -> step.statement().hasWritten());
+                retry == null ? List.of() : retry.keySteps(step -> step.statement().hasWritten());
         List<String> details = new ArrayList<>();
         details.add(lost.machine() + " committed" + lost.last().at() + ", but " + outcome.text
                 + " before the response arrived, so it could not know that the commit had succeeded.");

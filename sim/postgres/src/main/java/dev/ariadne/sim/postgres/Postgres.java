@@ -85,7 +85,7 @@ public final class Postgres {
 
     /**
      * Returns a fault for {@code Faults.plus}: a transaction that has changed rows commits, and its connection is then reset before the
-     * client receives the response. The seed chooses one of the next eight such transactions.
+     * client receives the response. The fault hits one of the next two such transactions, and then others at growing intervals until it ends.
      */
     public MachineFault lostCommitResponse() {
         return bridge.server().lostCommitResponse();

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param acknowledgement the offset in the server's stream of the response to the commit
  */
 record Transaction(ClientConnection client, String machine, List<Step> steps, long acknowledgement) {
-    /** A longer transaction is shown with only its key steps. */
     private static final int STEPS_SHOWN_MAX = 6;
 
     private static final int TEXT_MAX = 170;
@@ -58,15 +57,6 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
     /** Returns the machine and the thread. */
     String actor() {
         return machine + (last().thread().isEmpty() ? "" : ", thread \"" + last().thread() + "\"");
-    }
-
-    /** For a short transaction, returns all steps except a plain BEGIN. For a longer one, returns the key steps and the commit. */
-    List<Step> shown(Predicate<Step> isKey) {
-        return steps.size() <= STEPS_SHOWN_MAX
-                ? steps.stream()
-                        .filter(step -> !step.statement.sql.equalsIgnoreCase("begin"))
-                        .toList()
-                : keySteps(isKey);
     }
 
     /** Returns the first few key steps and the commit. */
