@@ -24,10 +24,10 @@ final class Carriers {
     private final ArrayDeque<Carrier> idle = new ArrayDeque<>();
 
     /** The threads that were unmounted while holding monitors that the JVM entered directly. */
-    private final Set<SimThread> holders = ConcurrentHashMap.newKeySet();
+    private final Set<Execution> holders = ConcurrentHashMap.newKeySet();
 
     /** The thread that runs after the one being unmounted; null if the driver decides. */
-    private @Nullable SimThread successor;
+    private @Nullable Execution successor;
 
     /** Returns whether to use carriers. A debugger needs the program's own threads instead. */
     private static boolean areWanted() {
@@ -43,7 +43,7 @@ final class Carriers {
     }
 
     /** Mounts and resumes an unmounted thread. Returns false if the thread has been mounted in the meantime. */
-    boolean carry(SimThread thread) {
+    boolean carry(Execution thread) {
         Carrier carrier = idle.isEmpty() ? started() : idle.pop();
         if (thread.take(carrier.thread)) {
             carrier.goOn(thread);
@@ -64,7 +64,7 @@ final class Carriers {
      *
      * @param holds whether the thread holds a monitor that the JVM entered directly
      */
-    boolean leave(SimThread thread, @Nullable SimThread next, boolean holds) {
+    boolean leave(Execution thread, @Nullable Execution next, boolean holds) {
         successor = next;
         if (holds) {
             holders.add(thread);
@@ -86,7 +86,7 @@ final class Carriers {
      */
     void settle() {
         Thread asker = Continuations.carrier();
-        for (SimThread holder : holders) {
+        for (Execution holder : holders) {
             Carrier carrier = started();
             if (holder.take(carrier.thread)) {
                 Baton arrived = new Baton();
@@ -114,7 +114,7 @@ final class Carriers {
 
         /** The next thread to run; null if the carrier is to end. */
         @Nullable
-        SimThread next;
+        Execution next;
 
         Carrier() {
             thread.setDaemon(true);
@@ -122,7 +122,7 @@ final class Carriers {
         }
 
         /** Resumes this carrier with a thread that has been assigned to it. */
-        void goOn(SimThread taken) {
+        void goOn(Execution taken) {
             next = taken;
             baton.give(thread);
         }
@@ -130,7 +130,7 @@ final class Carriers {
         @Override
         public void run() {
             baton.take();
-            for (SimThread now = next; now != null; now = next) {
+            for (Execution now = next; now != null; now = next) {
                 next = null;
                 while (now != null) {
                     now = carry(now);
@@ -142,9 +142,9 @@ final class Carriers {
         /**
          * Runs a thread until it unmounts. Returns its successor, or null if this carrier is not to run the successor.
          */
-        private @Nullable SimThread carry(SimThread now) {
+        private @Nullable Execution carry(Execution now) {
             now.carry(thread);
-            SimThread after = successor;
+            Execution after = successor;
             successor = null;
             if (after != null && after.take(thread)) {
                 return after;

@@ -15,7 +15,7 @@ final class JvmMonitors {
 
     /** Returns the object whose monitor the thread is blocked on, if another thread of the same run holds that monitor. Otherwise returns null. */
     static @Nullable Object keepOut(SimThread thread) {
-        Thread real = thread.place();
+        Thread real = thread.execution.place();
         if (thread.isCarried() ? real.getState() != Thread.State.BLOCKED : !ThreadHooks.mayBeBlockedInJvm(real)) {
             return null;
         }

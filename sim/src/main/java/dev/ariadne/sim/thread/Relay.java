@@ -79,7 +79,7 @@ public final class Relay {
         if (!isMoved) {
             first = next;
             try {
-                next.goOn();
+                next.execution.goOn();
             } catch (RuntimeException | Error e) {
                 isOpen = false;
                 throw e;
@@ -122,7 +122,7 @@ public final class Relay {
 
     private boolean evaluateAsDriver(BooleanSupplier condition) {
         SimThread thread = Objects.requireNonNull(moved);
-        return DriverContext.evaluate(condition, thread, Objects.requireNonNull(first(thread).driver));
+        return DriverContext.evaluate(condition, thread, first(thread).execution.driver());
     }
 
     /** Returns the thread on which the driver waits. */

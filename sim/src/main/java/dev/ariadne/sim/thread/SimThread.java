@@ -1,11 +1,8 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Baton;
-import dev.ariadne.sim.hook.ContinuationThreads;
-import dev.ariadne.sim.hook.Continuations;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
-import dev.ariadne.sim.hook.TestThreads;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
@@ -15,14 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated thread and its scheduling state. The driver, which is the real thread that runs the world, calls {@link #goOn} and {@link #kill}.
- * All other methods run on the simulated thread that has the turn.
+ * A simulated thread and its scheduling state. The driver, which is the real thread that runs the world, calls {@link #takesTurn}, {@link
+ * #isKeptOut} and {@link #kill}. All other methods run on the simulated thread that has the turn.
  */
 public final class SimThread extends ProcessGuest implements TraceHooks.Listener {
     private enum State {
@@ -34,12 +30,6 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     /** How often a killed thread may catch {@link Gone} before it is abandoned. */
     private static final int CAUGHT_MAX = 1_000;
-
-    /** How long, in real time, a thread may take to yield after the driver has been interrupted. */
-    private static final long GRACE_NANOS = 2_000_000_000;
-
-    /** The real time after which the driver first checks whether a running thread is blocked on a JVM monitor. */
-    private static final long LOOK_NANOS = 1_000_000;
 
     /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
     private static final long TURNS_NANOS = 1_000_000;
@@ -57,18 +47,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     private final int number;
     private final String label;
     private final Draws draws;
-    private final Baton toThread = new Baton();
-    private final Baton toWorld = new Baton();
 
-    /** The real thread that carries this thread, or null while its {@link #continuation} is unmounted. */
-    private final AtomicReference<@Nullable Thread> place = new AtomicReference<>();
-
-    /** The continuation that runs this thread, or null if it has a real thread of its own. */
-    private final @Nullable Object continuation;
-
-    /** The real thread that drives the world while this one runs. */
-    @Nullable
-    Thread driver;
+    final Execution execution;
 
     private State state = State.READY;
     private boolean begun;
@@ -124,14 +104,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     private boolean dependsOnThreads;
 
-    /** If set, this thread runs the callback once it is mounted, and then waits for its turn instead of continuing. */
-    private @Nullable Runnable arrival;
-
-    /** Set if this thread did not yield and the driver has stopped waiting for it. */
-    private volatile boolean isLost;
-
-    /** Whether the thread is waiting only because its own computation takes time. */
-    private boolean isTurning;
+    private boolean isComputing;
 
     private final List<SimThread> joiners = new ArrayList<>();
 
@@ -143,21 +116,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         hasExtraPoints = threads.scheduling() != Scheduling.LEGACY;
         observer = threads.activities().observe(this);
         draws = threads.host.draws("thread.draws." + number);
-        if (threads.relay.carriers().areUsed() && !TestThreads.isClaimed(thread)) {
-            continuation = Continuations.of(this::live);
-            inside = true; // until it begins
-        } else {
-            continuation = null;
-            place.set(thread);
-        }
-    }
-
-    private void live() {
-        try {
-            ContinuationThreads.live(thread);
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
+        execution = new Execution(this);
+        inside = isCarried(); // until it begins
     }
 
     /** Returns the {@link Thread} object that the program sees. */
@@ -172,6 +132,11 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     int number() {
         return number;
+    }
+
+    /** Returns whether this thread is waiting only because its own computation takes time. */
+    boolean isComputing() {
+        return isComputing;
     }
 
     boolean isDaemon() {
@@ -194,32 +159,11 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         return true;
     }
 
-    /** Runs this thread, and blocks the driver until this thread or a successor returns the turn. */
-    void goOn() {
-        driver = Continuations.carrier();
-        resume();
-        for (long nanos = LOOK_NANOS; !toWorld.take(nanos); nanos = Math.min(2 * nanos, 100 * LOOK_NANOS)) {
-            int turn = threads.relay.turns();
-            SimThread running = killed ? this : threads.relay.running(this);
-            if (Thread.interrupted()) { // the exceptions below report the interrupt
-                threads.relay.recall();
-                running.isLost = !toWorld.take(GRACE_NANOS);
-                if (!running.isLost && !running.isTurning) {
-                    throw new IllegalStateException("interrupted");
-                }
-                throw new SpinningError(running);
-            }
-            if (running.isKeptOut(turn)) {
-                return;
-            }
-        }
-    }
-
     /**
      * Returns whether this thread is blocked on a JVM monitor that another thread of the run holds. If so, queues it for the monitor. This thread
      * may be running during the check, so the result counts only if the given turn has lasted throughout.
      */
-    private boolean isKeptOut(int turn) {
+    boolean isKeptOut(int turn) {
         Object keptFrom = JvmMonitors.keepOut(this);
         if (keptFrom == null || !threads.relay.isDuring(turn)) {
             return false;
@@ -254,58 +198,25 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         return needs != object && jdkMonitors.holds(object);
     }
 
+    boolean holdsMonitorEnteredByJvm() {
+        return jdkMonitors.isAnyByJvm();
+    }
+
     /** Makes this thread unwind its stack. Code that runs during the unwinding has no effect on the simulation. */
     void kill() {
         killed = true;
-        if (isLost) {
-            resume();
-            toWorld.take(GRACE_NANOS);
+        if (execution.isLost()) {
+            execution.resumeLost();
         } else {
             state = State.RUNNING;
-            goOn();
+            execution.goOn();
         }
-    }
-
-    /** Resumes this thread, and mounts it on a carrier if necessary. */
-    void resume() {
-        if (!isNowhere() || !threads.relay.carriers().carry(this)) {
-            toThread.give(place());
-        }
-    }
-
-    /** Passes the turn to the given thread, or to the driver if that is null, and waits for the next turn. */
-    private void handOver(@Nullable SimThread next) {
-        if (continuation != null && threads.relay.carriers().leave(this, next, jdkMonitors.isAnyByJvm())) {
-            Runnable told = arrival;
-            if (told != null) {
-                arrival = null;
-                told.run();
-                toThread.take();
-            }
-            return;
-        }
-        if (next == null) {
-            giveWay();
-        } else {
-            next.resume();
-        }
-        toThread.take();
-    }
-
-    /** Returns the turn to the driver. */
-    void giveWay() {
-        SimThread asked = killed || isLost ? this : threads.relay.first(this);
-        Thread waiting = asked.driver;
-        if (waiting == null) {
-            throw new AssertionError("No driver is waiting for " + asked);
-        }
-        asked.toWorld.give(waiting);
     }
 
     private void giveWayOrRunOn() {
         SimThread next = killed ? null : threads.relay.runOn(this);
         if (next != this) {
-            handOver(next);
+            execution.handOver(next);
         }
     }
 
@@ -319,8 +230,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             Object left = without;
             needs = left;
             if (left != null) {
-                giveWay();
-                toThread.takeWithout(left);
+                execution.giveWay();
+                execution.awaitTurnWithout(left);
                 needs = null;
             } else {
                 giveWayOrRunOn();
@@ -351,7 +262,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         if (++thrown > CAUGHT_MAX) {
             inside = true;
             while (true) {
-                handOver(null); // the thread never gets another turn
+                execution.handOver(null); // the thread never gets another turn
             }
         }
         throw new Gone();
@@ -366,7 +277,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
      */
     void waitFor(long nanos, boolean isInterruptible) {
         checkAlive();
-        if (!isTurning) {
+        if (!isComputing) {
             clockSpins = 0;
             polling.reset();
         }
@@ -496,10 +407,10 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     }
 
     private void computeFor(long nanos) {
-        isTurning = true;
+        isComputing = true;
         useProcessor(nanos);
         waitFor(nanos, false);
-        isTurning = false;
+        isComputing = false;
     }
 
     @Override
@@ -614,8 +525,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         if (!begun) {
             begun = true;
             inside = true;
-            if (continuation == null) {
-                toThread.take();
+            if (!isCarried()) {
+                execution.awaitTurn();
             }
             inside = false;
             checkAlive();
@@ -637,51 +548,20 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             if (!killed) {
                 threads.monitors.notifyEnded(thread);
             }
-            if (continuation == null) {
-                giveWay(); // for a continuation, the carrier returns the turn
+            if (!isCarried()) {
+                execution.giveWay(); // for a continuation, the carrier returns the turn
             }
         }
     }
 
     @Override
     public boolean isCarried() {
-        return continuation != null;
-    }
-
-    /** Returns the real thread that carries this thread. When this thread blocks on a JVM monitor, it is that real thread which blocks. */
-    Thread place() {
-        Thread there = place.get();
-        return there == null ? thread : there;
-    }
-
-    boolean isNowhere() {
-        return place.get() == null;
-    }
-
-    /** Assigns a carrier. Returns false if this thread already has one or has ended. */
-    boolean take(Thread carrier) {
-        return place.compareAndSet(null, carrier) && isAlive();
-    }
-
-    /** Makes this thread wait for its turn on the next carrier that mounts it. */
-    void stay(Runnable whenThere) {
-        arrival = whenThere;
-    }
-
-    /** Runs the continuation on its assigned carrier, which is the calling thread, until it unmounts. */
-    void carry(Thread carrier) {
-        Continuations.run(Objects.requireNonNull(continuation), carrier, thread);
-        place.set(null);
+        return execution.isCarried();
     }
 
     @Override
     public StackTraceElement[] stackTrace() {
-        Object left = continuation;
-        Thread there = place.get();
-        if (left == null || (there == null && !(begun && isAlive()))) {
-            return thread.getStackTrace();
-        }
-        return there == null ? Continuations.stack(left) : Continuations.above(there.getStackTrace());
+        return execution.stackTrace(begun && isAlive());
     }
 
     @Override
@@ -774,7 +654,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     public void entered(Object monitor) {
         if (needs != null) { // the JVM had blocked this thread and has resumed it outside its turn
             inside = true;
-            toThread.takeWithout(monitor);
+            execution.awaitTurnWithout(monitor);
             inside = false;
             needs = null;
             dependsOnThreads = false;
