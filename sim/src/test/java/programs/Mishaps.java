@@ -34,6 +34,7 @@ public final class Mishaps {
             }
             case "wrapped" -> CompletableFuture.runAsync(Mishaps::violate).join();
             case "exception" -> new Thread(() -> Integer.parseInt("x"), "parser").start();
+            case "heap" -> handleFullHeap();
             case "storage" -> System.loadLibrary("rocksdbjni");
             case "library" ->
                 System.load(Files.writeString(Path.of("/tmp/libsum.so"), "text").toString());
@@ -64,5 +65,14 @@ public final class Mishaps {
             early.join(Long.MAX_VALUE);
         }
         System.out.println("alive " + early.isAlive());
+    }
+
+    /** Throws the JVM's error instead of filling the heap, which other tests share. */
+    private static void handleFullHeap() {
+        try {
+            throw new OutOfMemoryError("Java heap space");
+        } catch (Throwable e) {
+            System.out.println("continuing after " + e);
+        }
     }
 }

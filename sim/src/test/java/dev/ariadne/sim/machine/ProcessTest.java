@@ -55,6 +55,11 @@ class ProcessTest {
     }
 
     @Test
+    void a_full_heap_is_a_warning_even_if_the_program_handles_the_error() {
+        assertThat(run(MISHAPS, "heap").warnings()).singleElement().asString().contains("ran out of heap", "-Xmx");
+    }
+
+    @Test
     void a_native_storage_engine_fails_the_run() {
         assertThat(failure(run(MISHAPS, "storage"))).contains("rocksdbjni", "native I/O", "Mishaps.java:");
     }

@@ -187,5 +187,19 @@ public final class MachineHooks {
         if (thrown instanceof Gone gone) {
             throw gone;
         }
+        if (thrown instanceof OutOfMemoryError) {
+            warnIfHeapIsFull(thrown);
+        }
+    }
+
+    /** A program that handles this error often fails much later, and in a way that does not point to the heap. */
+    private static void warnIfHeapIsFull(Throwable error) {
+        Guest guest = Guest.current();
+        if (guest != null
+                && error.getClass() == OutOfMemoryError.class
+                && "Java heap space".equals(error.getMessage())) {
+            guest.warn("the test's JVM ran out of heap, which all machines share, so this run may fail for that reason"
+                    + " alone; raise -Xmx or lower -Dsim.threads");
+        }
     }
 }
