@@ -367,6 +367,14 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <!-- These projects have their own builds. The paths match only in the top-level module. -->
+              <include>template/src/**/*.java</include>
+              <include>docs/**/src/**/*.java</include>
+              <include>sim/compatibility/src/**/*.java</include>
+              <include>sim/conformance/src/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>

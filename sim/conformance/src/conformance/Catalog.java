@@ -25,8 +25,8 @@ import javax.tools.ToolProvider;
 /** Finds the tests of a suite and compiles those that are not yet in the cache. */
 final class Catalog {
     /** The classes of OpenJDK's test library that many tests use. They are compiled once. */
-    private static final List<String> COMMON = List.of(
-            "Utils", "Asserts", "RandomFactory", "NetworkConfiguration", "net/IPSupport", "util/FileUtils");
+    private static final List<String> COMMON =
+            List.of("Utils", "Asserts", "RandomFactory", "NetworkConfiguration", "net/IPSupport", "util/FileUtils");
 
     private final Path tests;
     private final Path library;
@@ -135,10 +135,12 @@ final class Catalog {
                 String name = file.getFileName().toString().replace(".java", "");
                 Class<?> type = loader.loadClass(name);
                 boolean hasSuite = Stream.of(type.getDeclaredMethods())
-                        .anyMatch(method -> method.getName().equals("suite") && Modifier.isStatic(method.getModifiers()));
+                        .anyMatch(
+                                method -> method.getName().equals("suite") && Modifier.isStatic(method.getModifiers()));
                 if (hasSuite && !name.equals("JSR166TestCase")) {
                     for (String method : Launcher.methods(type).keySet()) {
-                        found.add(new TestCase(id(file) + "#" + method, "tck", name, List.of(method), Map.of(), classPath));
+                        found.add(new TestCase(
+                                id(file) + "#" + method, "tck", name, List.of(method), Map.of(), classPath));
                     }
                 }
             }

@@ -92,11 +92,13 @@ public final class Conformance {
         List<TestCase> tests;
         Map<String, String> real;
         Files.createDirectories(cache);
-        try (FileChannel lock = FileChannel.open(
-                cache.resolve(suite + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel lock =
+                FileChannel.open(cache.resolve(suite + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // Several checkouts can share the cache.
             all = catalog.tests(suite);
-            tests = all.stream().filter(test -> options.selects(suite, test.id())).toList();
+            tests = all.stream()
+                    .filter(test -> options.selects(suite, test.id()))
+                    .toList();
             real = new RealRuns(cache.resolve("real"), suite).verdicts(tests);
             Files.write(
                     cache.resolve(suite + ".left-out.txt"),

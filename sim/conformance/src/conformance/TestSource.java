@@ -15,8 +15,8 @@ final class TestSource {
     private static final Pattern HEADER = Pattern.compile("@test\\b.*?\\*/", Pattern.DOTALL);
     private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^\\s*(/?\\*|//).*");
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|ProcessTools|JDKTool|\\.exec\\(");
-    private static final Pattern INTERNALS =
-            Pattern.compile("import (static )?(sun|jdk\\.internal|jdk\\.test\\.whitebox)\\.|\"(sun\\.nio\\.\\w+|jdk\\.internal[.\\w]+)\\.[A-Z]");
+    private static final Pattern INTERNALS = Pattern.compile(
+            "import (static )?(sun|jdk\\.internal|jdk\\.test\\.whitebox)\\.|\"(sun\\.nio\\.\\w+|jdk\\.internal[.\\w]+)\\.[A-Z]");
 
     /** Matches a string with a domain name, or with an IPv4 address that is not a loopback, wildcard, multicast or broadcast address. */
     private static final Pattern OTHER_HOST = Pattern.compile("\"[^\" \\n]*\\w\\.(com|org|edu|gov|java\\.net)[:/\"]"

@@ -69,7 +69,8 @@ public final class Worker {
                 sim -> {
                     Machine machine = sim.machine("box", programs).onPrint(this::printed);
                     test.properties().forEach(machine::property);
-                    machine.main("conformance.Launcher", test.launcherArguments().toArray(String[]::new));
+                    machine.main(
+                            "conformance.Launcher", test.launcherArguments().toArray(String[]::new));
                     sim.runUntil(() -> !verdict.isEmpty() || !machine.isUp(), SIMULATED_LIMIT);
                 },
                 1,
@@ -85,7 +86,8 @@ public final class Worker {
             }
             output.add(verdict + "\n" + stack);
         } else if (verdict.isEmpty()) {
-            verdict = "no verdict: the process exited, or ran for " + SIMULATED_LIMIT.toMinutes() + " simulated minutes";
+            verdict =
+                    "no verdict: the process exited, or ran for " + SIMULATED_LIMIT.toMinutes() + " simulated minutes";
         }
         if (!verdict.equals(Launcher.PASSED)) {
             write(request.files() + ".log", output);

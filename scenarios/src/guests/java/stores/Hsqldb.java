@@ -9,9 +9,6 @@ public class Hsqldb extends Sql {
     }
 
     protected Hsqldb(String settings) throws Exception {
-        super(
-                new JDBCDriver(),
-                "jdbc:hsqldb:file:/data/store;hsqldb.write_delay=false" + settings,
-                "VARBINARY(4096)");
+        super(new JDBCDriver(), "jdbc:hsqldb:file:/data/store;hsqldb.write_delay=false" + settings, "VARBINARY(4096)");
     }
 }

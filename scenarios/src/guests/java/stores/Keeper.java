@@ -23,7 +23,8 @@ public final class Keeper {
     public static void main(String[] arguments) {
         try {
             long promised = Long.getLong("promised");
-            Store store = (Store) Class.forName("stores." + arguments[0]).getConstructor().newInstance();
+            Store store = (Store)
+                    Class.forName("stores." + arguments[0]).getConstructor().newInstance();
             long next = firstLost(store, promised);
             System.out.println("open");
             Random pauses = new Random(next);

@@ -11,8 +11,8 @@ import jetbrains.exodus.env.StoreConfig;
 
 /** Xodus with a durable log, and a transaction for each change. */
 public final class Xodus implements Keeper.Store {
-    private final Environment environment =
-            Environments.newInstance("/data/store", new EnvironmentConfig().setLogDurableWrite(true).setLogCacheShared(false));
+    private final Environment environment = Environments.newInstance(
+            "/data/store", new EnvironmentConfig().setLogDurableWrite(true).setLogCacheShared(false));
     private final Store texts = environment.computeInTransaction(
             transaction -> environment.openStore("texts", StoreConfig.WITHOUT_DUPLICATES, transaction));
 

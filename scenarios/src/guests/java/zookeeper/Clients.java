@@ -92,7 +92,12 @@ public final class Clients implements Task {
                     Thread.sleep((Long) call.get(1));
                     return List.of();
                 case "create":
-                    session.create((String) call.get(1), bytes(call), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, stat);
+                    session.create(
+                            (String) call.get(1),
+                            bytes(call),
+                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.PERSISTENT,
+                            stat);
                     return List.of(call.get(2), stat.getCzxid(), stat.getMzxid(), (long) stat.getVersion());
                 case "set":
                     int version = ((Long) call.get(3)).intValue();
@@ -145,10 +150,13 @@ public final class Clients implements Task {
         private void sync(String path) throws Exception {
             CountDownLatch answered = new CountDownLatch(1);
             int[] code = new int[1];
-            session.sync(path, (result, of, context) -> {
-                code[0] = result;
-                answered.countDown();
-            }, null);
+            session.sync(
+                    path,
+                    (result, of, context) -> {
+                        code[0] = result;
+                        answered.countDown();
+                    },
+                    null);
             answered.await();
             if (code[0] != 0) {
                 throw KeeperException.create(KeeperException.Code.get(code[0]), path);

@@ -23,6 +23,7 @@ final class Runs {
 
     /** Prints the hash of the run so far, which {@code .ci/frameworks} compares between launchers. */
     static void printHash(Sim sim, String test) {
-        System.out.println("hash of " + test + ", seed " + sim.seed() + ": " + sim.world().trace().hashText());
+        System.out.println("hash of " + test + ", seed " + sim.seed() + ": "
+                + sim.world().trace().hashText());
     }
 }
