@@ -29,7 +29,8 @@ class KafkaTest {
             Map<String, Object> config = Map.of("bootstrap.servers", brokers, "acks", "all");
             try (var producer = new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer())) {
                 for (int value : values) {
-                    client.retry(() -> producer.send(new ProducerRecord<>("topic", value)).get());
+                    client.retry(() ->
+                            producer.send(new ProducerRecord<>("topic", value)).get());
                     if (value == 10) {
                         kafka.broker(1).kill();
                     } else if (value == 20) {
@@ -44,7 +45,8 @@ class KafkaTest {
     }
 
     private static Set<Integer> consume(String brokers, int expected) {
-        Map<String, Object> config = Map.of("bootstrap.servers", brokers, "group.id", "g", "auto.offset.reset", "earliest");
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", brokers, "group.id", "g", "auto.offset.reset", "earliest");
         Set<Integer> values = new TreeSet<>();
         try (var consumer = new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer())) {
             consumer.subscribe(List.of("topic"));

@@ -42,7 +42,10 @@ public final class RatisNode extends BaseStateMachine {
     /** Returns the group for comma-separated addresses. The host names are the members' ids. */
     static RaftGroup group(String addresses) {
         List<RaftPeer> peers = Stream.of(addresses.split(","))
-                .map(address -> RaftPeer.newBuilder().setId(address.split(":")[0]).setAddress(address).build())
+                .map(address -> RaftPeer.newBuilder()
+                        .setId(address.split(":")[0])
+                        .setAddress(address)
+                        .build())
                 .toList();
         return RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(0, 1)), peers);
     }

@@ -18,7 +18,10 @@ import java.util.List;
 class RatisTest {
     @SimTest(seeds = 2, hangSeconds = 200)
     void reads_and_writes_are_linearizable(Sim sim) {
-        Cluster nodes = sim.cluster("ratis", 3, RatisNode.class,
+        Cluster nodes = sim.cluster(
+                        "ratis",
+                        3,
+                        RatisNode.class,
                         node -> List.of(node.name(), node.cluster().addresses(6000)))
                 .readyOnPort(6000);
 
@@ -39,7 +42,10 @@ class RatisTest {
 
     @SimTest(seeds = 2, hangSeconds = 200)
     void acknowledged_entries_survive_crashes(Sim sim) {
-        Cluster nodes = sim.cluster("ratis", 3, RatisNode.class,
+        Cluster nodes = sim.cluster(
+                        "ratis",
+                        3,
+                        RatisNode.class,
                         node -> List.of(node.name(), node.cluster().addresses(6000)))
                 .readyOnPort(6000);
 

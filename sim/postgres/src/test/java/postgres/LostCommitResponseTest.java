@@ -47,7 +47,8 @@ class LostCommitResponseTest {
     }
 
     static void retryWithFewerWrites(Sim sim) {
-        Postgres db = Postgres.on(sim, "db", Schema.sql("create table charge (id text); create table paid (id text unique)"));
+        Postgres db =
+                Postgres.on(sim, "db", Schema.sql("create table charge (id text); create table paid (id text unique)"));
         db.lostCommitResponse().begin(() -> {});
         sim.client("shop", client -> {
             client.retry(() -> pay("1-1"));

@@ -43,7 +43,8 @@ class CompetingCausesTest {
         private static void writeInvoice(long delayMillis) throws InterruptedException {
             Thread.sleep(delayMillis);
             try (Jedis jedis = new Jedis("redis", 6379)) {
-                assertThat(jedis.set("lock", "mine", setParams().nx().px(1_000))).isEqualTo("OK");
+                assertThat(jedis.set("lock", "mine", setParams().nx().px(1_000)))
+                        .isEqualTo("OK");
                 Thread.sleep(200);
                 jedis.rpush("invoices", "1-2");
                 jedis.del("lock");

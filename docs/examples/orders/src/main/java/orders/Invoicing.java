@@ -21,7 +21,8 @@ class Invoicing {
     private static final RedisScript<Long> UNLOCK = RedisScript.of(
             "return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1]) or 0", Long.class);
 
-    private static final String NEXT_TOKEN = "update fence set token = token + 1 where job = 'invoicing' returning token";
+    private static final String NEXT_TOKEN =
+            "update fence set token = token + 1 where job = 'invoicing' returning token";
     private static final String NEXT_BATCH =
             "select id from orders where paid and id not in (select order_id from invoice) order by id limit 10";
     private static final String INSERT = "insert into invoice (order_id, document) values (?, ?)";

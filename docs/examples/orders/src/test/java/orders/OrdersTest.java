@@ -30,11 +30,11 @@ class OrdersTest {
         sim.run(faults.on(service.machines()).during(ofSeconds(3)).lasting(ofSeconds(3)));
         sim.runFor(ofSeconds(10)); // for the outbox and the invoices
 
-        var orders = db.queryColumn("select id from orders where paid");
-        assertThat(orders).as("paid orders").hasSize(30);
+        var paid = db.queryColumn("select id from orders where paid").toArray(String[]::new);
+        assertThat(paid).as("paid orders").hasSize(30);
         assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - 30);
-        assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrderElementsOf(orders);
-        assertThat(db.queryColumn("select order_id from invoice")).as("invoices").containsExactlyInAnyOrderElementsOf(orders);
-        assertThat(kafka.values("paid-orders")).as("events").hasSameElementsAs(orders);
+        assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrder(paid);
+        assertThat(db.queryColumn("select order_id from invoice")).as("invoices").containsExactlyInAnyOrder(paid);
+        assertThat(kafka.values("paid-orders")).as("events").containsOnly(paid);
     }
 }

@@ -95,9 +95,17 @@ public final class Causes {
         if (cause.activities().stream().anyMatch(step -> disputed.in(step).isPresent())) {
             score += DISPUTED_VALUE_SCORE;
         } else if (OFTEN_HARMLESS.contains(cause.kind())) {
-            details.add("This may be unrelated: the failure is about \"" + example + "\", which these steps do not mention.");
+            details.add("This may be unrelated: the failure is about \"" + example
+                    + "\", which these steps do not mention.");
         }
         return new Cause(
-                cause.kind(), cause.machine(), cause.time(), cause.summary(), details, cause.activities(), score, cause.table());
+                cause.kind(),
+                cause.machine(),
+                cause.time(),
+                cause.summary(),
+                details,
+                cause.activities(),
+                score,
+                cause.table());
     }
 }

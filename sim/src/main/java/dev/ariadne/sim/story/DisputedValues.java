@@ -93,7 +93,8 @@ public final class DisputedValues {
                 depth = 1;
                 start = i + 1;
             } else if (depth == 1 && (c == ',' || c == ']')) {
-                String element = CharMatcher.anyOf("\"'").trimFrom(text.substring(start, i).strip());
+                String element = CharMatcher.anyOf("\"'")
+                        .trimFrom(text.substring(start, i).strip());
                 if (!element.isEmpty()) {
                     collections.get(collections.size() - 1).add(element);
                 }

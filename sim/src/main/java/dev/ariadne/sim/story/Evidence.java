@@ -89,7 +89,10 @@ final class Evidence {
         for (String line :
                 Splitter.on("\\n").trimResults().split(Excerpts.payload(excerpt).replace("\\r", ""))) {
             if ((line.length() >= 4 && isQuoted.test(line))
-                    || DisputedValues.IDENTIFIER.matcher(line).results().anyMatch(word -> isQuoted.test(word.group()))) {
+                    || DisputedValues.IDENTIFIER
+                            .matcher(line)
+                            .results()
+                            .anyMatch(word -> isQuoted.test(word.group()))) {
                 return true;
             }
         }

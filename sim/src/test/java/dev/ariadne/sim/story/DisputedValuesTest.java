@@ -31,13 +31,15 @@ class DisputedValuesTest {
                 () -> assertThat(ORDERS).doesNotContain("1-2"),
                 () -> assertThat(List.of("1-2")).isEmpty(),
                 () -> assertEquals(ORDERS, WITH_GAP));
-        assertThat(assertions).allSatisfy(assertion -> assertThat(of(assertion).values()).containsExactly("1-2"));
+        assertThat(assertions)
+                .allSatisfy(assertion -> assertThat(of(assertion).values()).containsExactly("1-2"));
     }
 
     @Test
     void nothing_is_disputed_if_the_message_does_not_identify_the_wrong_value() {
         assertThat(of(() -> assertThat(WITH_GAP).hasSize(4)).values()).isEmpty();
-        assertThat(of(() -> assertThat(978).as("stock").isEqualTo(970)).values()).isEmpty();
+        assertThat(of(() -> assertThat(978).as("stock").isEqualTo(970)).values())
+                .isEmpty();
         assertThat(of(() -> assertEquals(List.of(1, 2), List.of(1))).values()).isEmpty();
         assertThat(DisputedValues.in("unbalanced ] and [ ( brackets").values()).isEmpty();
     }
@@ -46,7 +48,8 @@ class DisputedValuesTest {
     void identifiers_are_found_in_sentences_and_in_records() {
         assertThat(DisputedValues.in("order 1-4 was charged 2 times").values()).containsExactly("1-4");
         Charge first = new Charge("1-1", 20);
-        assertThat(of(() -> assertEquals(List.of(first), List.of(first, new Charge("1-2", 20)))).values())
+        assertThat(of(() -> assertEquals(List.of(first), List.of(first, new Charge("1-2", 20))))
+                        .values())
                 .contains("1-2")
                 .doesNotContain("1-1");
     }

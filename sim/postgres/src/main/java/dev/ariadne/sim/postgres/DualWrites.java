@@ -178,6 +178,12 @@ final class DualWrites implements CauseFinder {
         details.add("To prevent this, store the message in the same transaction (an outbox), and send it from there.");
         Activity commit = commit(lost);
         return new Cause(
-                Cause.Kind.DUAL_WRITE, commit.machine(), committedAt(lost), summary, details, Transaction.sends(steps, List.of()), score);
+                Cause.Kind.DUAL_WRITE,
+                commit.machine(),
+                committedAt(lost),
+                summary,
+                details,
+                Transaction.sends(steps, List.of()),
+                score);
     }
 }

@@ -8,7 +8,6 @@ import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -132,14 +131,17 @@ final class LostCommits implements CauseFinder {
      * Returns a later transaction that repeats one write exactly, or null. A retry can omit some writes, because an ORM skips an update that the first
      * attempt has already made. The repeated write must have a disputed value, or occur in no third transaction.
      */
-    private static @Nullable Transaction partialRetryOf(Transaction lost, List<Transaction> writers, DisputedValues disputed) {
+    private static @Nullable Transaction partialRetryOf(
+            Transaction lost, List<Transaction> writers, DisputedValues disputed) {
         for (Step write : lost.writes()) {
             String text = write.statement().text();
             List<Transaction> repeating = writers.stream()
-                    .filter(other -> !other.equals(lost) && other.writes().stream().anyMatch(step -> isSame(step, write)))
+                    .filter(other ->
+                            !other.equals(lost) && other.writes().stream().anyMatch(step -> isSame(step, write)))
                     .toList();
             for (Transaction other : repeating) {
-                if (other.last().order() > lost.last().order() && (repeating.size() == 1 || disputed.inData(text).isPresent())) {
+                if (other.last().order() > lost.last().order()
+                        && (repeating.size() == 1 || disputed.inData(text).isPresent())) {
                     return other;
                 }
             }
@@ -148,7 +150,8 @@ final class LostCommits implements CauseFinder {
     }
 
     private static boolean isSame(Step one, Step other) {
-        return one.statement().sql.equals(other.statement().sql) && one.statement().text().equals(other.statement().text());
+        return one.statement().sql.equals(other.statement().sql)
+                && one.statement().text().equals(other.statement().text());
     }
 
     /** Returns the writes without their values. */
@@ -177,8 +180,9 @@ final class LostCommits implements CauseFinder {
     private Cause explain(String database, Transaction lost, Outcome outcome, @Nullable Transaction retry, int score) {
         long committedAt = lost.last().statement().completedAt;
         List<Step> left = lost.keySteps(step -> step.statement().hasWritten());
-        List<Step> right =
-                retry == null ? List.of() : retry.keySteps(step -> step.statement().hasWritten());
+        List<Step> right = retry == null
+                ? List.of()
+                : retry.keySteps(step -> step.statement().hasWritten());
         List<String> details = new ArrayList<>();
         details.add(lost.machine() + " committed" + lost.last().at() + ", but " + outcome.text
                 + " before the response arrived, so it could not know that the commit had succeeded.");

@@ -131,7 +131,9 @@ final class LostUpdates implements CauseFinder {
                         .collect(Collectors.joining(" and "));
         List<Step> left = Stream.concat(
                         Stream.of(loss.read.step),
-                        overwriter.keySteps(step -> step.equals(loss.read.step) || step.equals(loss.write.step)).stream())
+                        overwriter
+                                .keySteps(step -> step.equals(loss.read.step) || step.equals(loss.write.step))
+                                .stream())
                 .distinct()
                 .toList();
         List<Step> right = victim.keySteps(step -> isOfTable(step, loss.write));

@@ -56,7 +56,12 @@ final class ExpiredLocks implements CauseFinder {
                 .toList();
     }
 
-    private Optional<Cause> explain(Chronicle chronicle, List<Event> events, Lease lease, DisputedValues disputed, boolean isEveryFaultSuspect) {
+    private Optional<Cause> explain(
+            Chronicle chronicle,
+            List<Event> events,
+            Lease lease,
+            DisputedValues disputed,
+            boolean isEveryFaultSuspect) {
         Request first = lease.acquisition;
         Request second = lease.successor == null ? null : lease.successor.acquisition;
         if (first == null || second == null || first.machine() == second.machine() || !canLock(first.command())) {
@@ -98,8 +103,11 @@ final class ExpiredLocks implements CauseFinder {
         Optional<Duplicate> duplicate = duplicate(chronicle, work, second, disputed);
         Optional<Activity> lateWork = duplicate
                 .map(Duplicate::ofHolder)
-                .or(() -> work.stream().filter(effect -> effect.time() >= actsFrom).findFirst());
-        lateWork.ifPresent(effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+                .or(() -> work.stream()
+                        .filter(effect -> effect.time() >= actsFrom)
+                        .findFirst());
+        lateWork.ifPresent(
+                effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
         duplicate
                 .map(Duplicate::ofOther)
                 .ifPresent(effect -> evidence.add(
@@ -172,7 +180,8 @@ final class ExpiredLocks implements CauseFinder {
         // If an event loop has sent the command, the thread that holds the lock is unknown.
         boolean isThreadKnown = !holder.thread().isEmpty() && !holder.isIndirect();
         return chronicle.activities().stream()
-                .filter(effect -> effect.machine() == acquisition.machine() && effect.kind().isEffect())
+                .filter(effect -> effect.machine() == acquisition.machine()
+                        && effect.kind().isEffect())
                 .filter(effect -> effect.time() >= acquisition.time() && effect.time() <= until)
                 .filter(effect -> !isThreadKnown
                         || effect.origin().isIndirect()
