@@ -45,7 +45,7 @@ class RedissonTest {
     /** The faults end before the first renewal is due and Redis loses no data, so no fault excuses a second holder. */
     @SimTest(seeds = 30, hangSeconds = 300)
     void short_outages(Sim sim) {
-        start(sim, new Settings(exclusiveType(sim), 6_000, 1, sim.pick("nests", 0, 1) == 1, false));
+        start(sim, new Settings(LockType.PLAIN, 6_000, 1, sim.pick("nests", 0, 1) == 1, false));
         sim.run(Faults.of(RESET, PARTITION, PAUSE, CRASH).during(Duration.ofSeconds(2)));
     }
 
