@@ -1,0 +1,1 @@
+create table audit (fire_instance_id text);
