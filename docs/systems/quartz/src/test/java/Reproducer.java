@@ -12,7 +12,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -299,6 +298,6 @@ public final class Reproducer {
     }
 
     private static void print(String text) {
-        System.out.println(LocalTime.now().truncatedTo(ChronoUnit.SECONDS) + " " + text);
+        System.out.println(String.format("%tT %s", LocalTime.now(), text));
     }
 }
