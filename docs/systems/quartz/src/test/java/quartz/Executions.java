@@ -29,7 +29,7 @@ final class Executions {
         switch (words[0]) {
             case "instance" -> {
                 instances.put(node, words[1]);
-                running.removeIf(execution -> execution.node() == node);
+                running.removeIf(execution -> execution.node().equals(node));
             }
             case "begin" -> begin(new Execution(node, words[1], words[2]));
             case "end" -> {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /** Runs two clustered Quartz schedulers on PostgreSQL. */
 class QuartzTest {
     /** Exceeds the sum of the timeouts and retry intervals that can delay a trigger after a fault. */
-    private static final Duration RECOVERY = ofSeconds(240);
+    private static final Duration RECOVERY = Duration.ofMinutes(4);
 
     private final Executions executions = new Executions();
     private Postgres db;

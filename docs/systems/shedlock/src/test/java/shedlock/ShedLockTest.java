@@ -71,7 +71,7 @@ class ShedLockTest {
         holders.startedJobs().clear();
         sim.always(
                 "every job runs again after the faults",
-                sim.runUntil(() -> holders.startedJobs().size() == jobs, ofSeconds(300)),
+                sim.runUntil(() -> holders.startedJobs().size() == jobs, Duration.ofMinutes(5)),
                 () -> "only %s have run; the table contains %s"
                         .formatted(
                                 holders.startedJobs(), db.query("select name, lock_until from shedlock order by 1")));

@@ -1,3 +1,5 @@
+package shedlock;
+
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;

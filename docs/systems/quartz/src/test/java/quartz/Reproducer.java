@@ -1,3 +1,5 @@
+package quartz;
+
 import static org.quartz.JobBuilder.newJob;
 import static org.quartz.SimpleScheduleBuilder.repeatSecondlyForever;
 import static org.quartz.TriggerBuilder.newTrigger;
@@ -11,7 +13,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.LocalTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -221,7 +223,7 @@ public final class Reproducer {
         admin.scheduleJob(newTrigger()
                 .withIdentity(trigger)
                 .forJob(job)
-                .startAt(new Date(System.currentTimeMillis() + 1_000L * delaySeconds))
+                .startAt(Date.from(Instant.now().plusSeconds(delaySeconds)))
                 .withSchedule(repeatSecondlyForever(Math.max(30, 2 * workSeconds)))
                 .build());
     }
@@ -230,7 +232,8 @@ public final class Reproducer {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         quartzProperties().forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "Reproducer", "node", url, name));
+        command.addAll(
+                List.of("-cp", System.getProperty("java.class.path"), Reproducer.class.getName(), "node", url, name));
         print(name + " starts");
         Process node = new ProcessBuilder(command)
                 .redirectOutput(Redirect.INHERIT)
@@ -298,6 +301,6 @@ public final class Reproducer {
     }
 
     private static void print(String text) {
-        System.out.println(String.format("%tT %s", LocalTime.now(), text));
+        System.out.println(String.format("%tT %s", System.currentTimeMillis(), text));
     }
 }
