@@ -33,6 +33,7 @@ public final class Machine {
     private final MachineLog log = new MachineLog();
     private Consumer<String> reader = line -> {};
     private final List<String> allowedNativeCode = new ArrayList<>();
+    private int loopsPerSecond;
     private @Nullable Body body;
 
     /** Null unless the test has declared this machine a server. */
@@ -90,6 +91,28 @@ public final class Machine {
         checkArgument(!name.isBlank(), "the name of a native library or function must not be blank");
         allowedNativeCode.add(name);
         return this;
+    }
+
+    /**
+     * Slows down the program's busy network loops, from the next start on. Computation takes no simulated time, so a program that retries without
+     * a backoff repeats thousands of times in each simulated second, which makes a run very slow. The limit applies to two kinds of loops:
+     *
+     * <ul>
+     *   <li>The requests on each TCP connection that the program opens. A request is a write that follows a read. After a burst of the given
+     *       size, the writing thread waits.
+     *   <li>A selector that keeps returning at once although no channel is ready, for example because its own thread wakes it.
+     * </ul>
+     *
+     * @param perSecond the limit, or 0 for none, which is the default
+     */
+    public Machine limitBusyLoops(int perSecond) {
+        checkArgument(perSecond >= 0, "The limit must not be negative, but is %s.", perSecond);
+        loopsPerSecond = perSecond;
+        return this;
+    }
+
+    int loopsPerSecond() {
+        return loopsPerSecond;
     }
 
     /** Passes each line that the program prints from now on to the given reader, which replaces any earlier one. */

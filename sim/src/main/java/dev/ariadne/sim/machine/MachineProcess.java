@@ -101,6 +101,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         activities = threads.activities();
         SimNetwork network = machine.machines().network();
         sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));
+        sockets.limitBusyLoops(machine.loopsPerSecond());
         failures = new Failures(host, machine.name(), activities);
         assertions =
                 new ProgramAssertions(machine.machines().checks(), host, machine.name(), line -> printed("out", line));

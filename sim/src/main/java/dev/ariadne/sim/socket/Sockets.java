@@ -32,6 +32,10 @@ public final class Sockets extends NetCalls {
     private static final int FIRST = 1 << 30;
 
     private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1_000 * MILLI;
+
+    /** A selector is in a busy loop after this number of {@linkplain Watcher#idleSelections idle selections}. */
+    private static final int IDLE_SELECTIONS_MAX = 32;
 
     /** A large write is copied in pieces of this size, so that a write to a full buffer does not copy all of its data. */
     private static final int PIECE_BYTES = 1 << 17;
@@ -70,6 +74,11 @@ public final class Sockets extends NetCalls {
     /** Returns the stack that receives this process's packets. */
     public NetworkStack stack() {
         return stack;
+    }
+
+    /** Limits the requests on each new outgoing TCP connection, and the idle selections of each selector. The value 0 means no limit. */
+    public void limitBusyLoops(int perSecond) {
+        traffic.loopsPerSecond = perSecond;
     }
 
     private int add(Descriptor descriptor) {
@@ -288,6 +297,7 @@ public final class Sockets extends NetCalls {
     public int write(int descriptor, Source data) throws IOException {
         thread().point(Use.SEND);
         Descriptor sink = polled(descriptor);
+        awaitRequestLimit(sink);
         int done = 0;
         try {
             do {
@@ -306,6 +316,15 @@ public final class Sockets extends NetCalls {
         }
         transferred(sink, done > 0);
         return done;
+    }
+
+    private void awaitRequestLimit(Descriptor sink) {
+        if (sink instanceof StreamSocket socket) {
+            long end = host.now() + socket.writeDelayNanos(host.now());
+            while (host.now() < end && !sink.isReleased()) {
+                sink.waiting.await(thread(), end - host.now(), false);
+            }
+        }
     }
 
     /** Waits until a blocking descriptor is writable. Returns false if it is non-blocking or is being closed. */
@@ -400,12 +419,18 @@ public final class Sockets extends NetCalls {
     public int[] await(int watcher, int most, long millis) {
         Watcher awaited = (Watcher) polled(watcher);
         long until = until(millis);
+        if (traffic.loopsPerSecond > 0 && awaited.idleSelections >= IDLE_SELECTIONS_MAX) {
+            awaited.waiting.await(thread(), SECOND / traffic.loopsPerSecond, false);
+        }
+        long start = host.now();
         while (true) {
             int[] ready = awaited.collect(most);
             if (ready.length > 0 || !await(awaited, until)) {
                 // A program also spins if it keeps selecting a key that is always ready, and does nothing with it.
                 awaited.polling.polled(ready.length > 0 && awaited.transfersSeen != transfers);
                 awaited.transfersSeen = transfers;
+                boolean isIdle = host.now() == start && awaited.isIdle(ready);
+                awaited.idleSelections = isIdle ? Math.min(awaited.idleSelections + 1, IDLE_SELECTIONS_MAX) : 0;
                 return ready;
             }
         }

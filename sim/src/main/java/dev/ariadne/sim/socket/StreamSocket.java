@@ -145,6 +145,11 @@ final class StreamSocket extends InetSocket {
         return count == 0 ? null : Arrays.copyOf(data, Math.max(0, count));
     }
 
+    /** Returns how long the next write must wait to stay within the machine's request limit. */
+    long writeDelayNanos(long now) {
+        return observer == null ? 0 : observer.writeDelayNanos(now);
+    }
+
     @Override
     int write(byte[] data) throws IOException {
         if (connection == null) {

@@ -15,6 +15,9 @@ final class Traffic {
     private final ActivityLog log;
     private final Runnable onRequest;
 
+    /** The limit for busy loops, or 0 for none. */
+    int loopsPerSecond;
+
     Traffic(int host, HostNames names, ActivityLog log, Runnable onRequest) {
         this.host = host;
         this.names = names;
@@ -68,6 +71,7 @@ final class Traffic {
         private final boolean isOutgoing;
         private final long id;
         private final @Nullable ProtocolDecoder decoder;
+        private final @Nullable RequestLimit limit;
         private long sent;
         private long received;
         private boolean isInRequest;
@@ -76,6 +80,7 @@ final class Traffic {
         private Connection(Endpoint local, Endpoint remote, boolean isOutgoing) {
             this.remote = remote;
             this.isOutgoing = isOutgoing;
+            limit = isOutgoing && loopsPerSecond > 0 ? new RequestLimit(loopsPerSecond) : null;
             long here = (long) host << 16 | local.port();
             long there = (long) machine(remote) << 16 | remote.port();
             id = isOutgoing ? here << 32 | there : there << 32 | here;
@@ -95,6 +100,11 @@ final class Traffic {
                 String text = isFromClient ? protocol.request(data, length) : protocol.response(data, length);
                 log.record(kind, name(remote), machine(remote), id, position, length, text);
             });
+        }
+
+        /** Returns how long the next write must wait. Only a write that begins a request can be delayed. */
+        long writeDelayNanos(long now) {
+            return limit == null || isInRequest ? 0 : limit.takeNanos(now);
         }
 
         void sent(byte[] data, int length) {

@@ -20,6 +20,9 @@ final class Watcher extends Descriptor {
     /** The number of transfers that the process had made when it last waited on this set. */
     long transfersSeen;
 
+    /** The number of consecutive selections that returned at once, although no socket or pipe was ready. */
+    int idleSelections;
+
     private static final class Watched {
         final Descriptor descriptor;
         int bits;
@@ -77,6 +80,12 @@ final class Watcher extends Descriptor {
             }
         }
         return length == found.length ? found : Arrays.copyOf(found, length);
+    }
+
+    /** Returns whether a result of {@link #collect} contains nothing except the selector's own wake-up signal. */
+    boolean isIdle(int[] ready) {
+        Watched first = ready.length == 2 ? all.get(ready[0]) : null;
+        return ready.length == 0 || (first != null && first.descriptor instanceof Signal);
     }
 
     @Override

@@ -24,6 +24,9 @@ public final class Kafka {
     /** Any valid ID will do, because a controller accepts only the brokers that are configured to connect to it. */
     private static final String CLUSTER_ID = "YXJpYWRuZS1rYWZrYS1pZA";
 
+    /** While a leader is unavailable, a broker retries transaction markers and fetches without any backoff. */
+    private static final int LOOPS_PER_SECOND = 100;
+
     private static final List<String> LOG_LEVELS = List.of("OFF", "ERROR", "WARN", "INFO", "DEBUG", "TRACE");
 
     private final Sim sim;
@@ -43,6 +46,7 @@ public final class Kafka {
                         // Kafka's tool does not ensure that its files are durable, but the simulator makes a setup step
                         // durable before the broker starts.
                         .setup(storageTool, "format", "-t", CLUSTER_ID, "-c", BrokerSettings.FILE)
+                        .limitBusyLoops(LOOPS_PER_SECOND)
                         // A broker opens this port only after the controller has unfenced it.
                         .readyOnPort(BrokerSettings.PORT))
                 .toList();
