@@ -11,6 +11,7 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 
 /** Counts how often a busy loop repeats in two simulated seconds on a machine with a limit. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 class BusyLoopLimitTest {
     private int rounds;
 

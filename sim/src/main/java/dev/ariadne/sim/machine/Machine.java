@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.stack.NetworkStack;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -255,6 +256,28 @@ public final class Machine {
     public void reconnect(Machine other) {
         machines.network().mend(id, other.id);
         machines.network().mend(other.id, id);
+    }
+
+    /**
+     * Holds everything that arrives on this machine's existing TCP connections until {@link #resumeConnections} is called. New connections work,
+     * as they do when one proxy or one of several network paths hangs. A request that a client has abandoned can then arrive after its retry.
+     */
+    public void stallConnections() {
+        withStack(NetworkStack::stallConnections);
+    }
+
+    /** Ends all stalls of {@link #stallConnections}, and delivers the held data. */
+    public void resumeConnections() {
+        withStack(NetworkStack::resumeConnections);
+    }
+
+    private void withStack(Consumer<NetworkStack> action) {
+        ProcessControl.run(machines.world(), () -> {
+            MachineProcess last = machines.lastProcess(id);
+            if (last != null && process().booted() != null) {
+                action.accept(last.stack());
+            }
+        });
     }
 
     /** Suspends the process for the given time, as a long garbage collection does. */

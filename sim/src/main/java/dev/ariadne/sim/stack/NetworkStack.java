@@ -51,6 +51,10 @@ public final class NetworkStack implements Booted {
     private final Ports udpPorts;
     private final TreeMap<Integer, List<TcpListener>> listeners = new TreeMap<>();
     private final TreeMap<ConnectionKey, TcpEnd> connections = new TreeMap<>();
+
+    /** The packets that have arrived on each stalled connection. */
+    private final TreeMap<ConnectionKey, List<Packet>> stalled = new TreeMap<>();
+
     private final AbortedStreams aborted;
     private final UdpSockets udp = new UdpSockets(this);
     private final TreeMap<Long, Ping> pings = new TreeMap<>();
@@ -207,7 +211,13 @@ public final class NetworkStack implements Booted {
     }
 
     private void receiveTcp(Endpoint local, Endpoint remote, Packet p) {
-        TcpEnd end = connections.get(new ConnectionKey(local, remote));
+        ConnectionKey key = new ConnectionKey(local, remote);
+        List<Packet> held = stalled.get(key);
+        if (held != null) {
+            held.add(p);
+            return;
+        }
+        TcpEnd end = connections.get(key);
         if (end != null) {
             end.receive(p);
             return;
@@ -279,6 +289,28 @@ public final class NetworkStack implements Booted {
     /** Returns whether all written data has either arrived or been lost permanently. */
     public boolean isFlushed() {
         return connections.values().stream().allMatch(end -> end.output.isDone());
+    }
+
+    /** Holds the packets that arrive on the existing connections with other hosts. Later connections are not affected. */
+    public void stallConnections() {
+        for (ConnectionKey key : connections.keySet()) {
+            if (!isLocal(key.remote().address())) {
+                stalled.putIfAbsent(key, new ArrayList<>());
+            }
+        }
+    }
+
+    /** Ends all stalls, and delivers the held packets in the host's next event. */
+    public void resumeConnections() {
+        List<ConnectionKey> keys = List.copyOf(stalled.keySet());
+        host.after(0, () -> {
+            for (ConnectionKey key : keys) {
+                List<Packet> held = stalled.remove(key);
+                if (held != null) {
+                    held.forEach(p -> receiveTcp(key.local(), key.remote(), p));
+                }
+            }
+        });
     }
 
     // Calls from the parts of the stack.
