@@ -186,6 +186,7 @@ public final class Nemesis {
 
     /** Ends the faults of a {@link FaultWindow} and restarts its servers once. Unlike {@link #heal}, it lets the test stop servers later. */
     void endFaults(List<Integer> servers, List<Integer> clients) {
+        servers.forEach(ofProcesses::killIfStopIsHeld);
         end(Stream.concat(servers.stream(), clients.stream()).toList(), List.of());
         servers.forEach(ofProcesses::restart);
     }

@@ -25,6 +25,9 @@ final class ProcessNemesis {
 
     private final Map<Integer, Integer> speedChanges = new TreeMap<>();
 
+    /** The incarnation that most recently received a stop fault while it was paused, by node. */
+    private final Map<Integer, Integer> stoppedWhilePaused = new TreeMap<>();
+
     private Targets targets = word -> OptionalInt.empty();
 
     ProcessNemesis(Agenda agenda, World world, Supervisor supervisor) {
@@ -111,6 +114,18 @@ final class ProcessNemesis {
         inRecovery.remove(node);
     }
 
+    /** Kills a paused process that has yet to receive the signal of a stop fault. Otherwise it would resume, exit and stay down. */
+    void killIfStopIsHeld(int node) {
+        Integer incarnation = stoppedWhilePaused.remove(node);
+        if (incarnation != null && incarnation == process(node).incarnations() && isPaused(node)) {
+            supervisor.crash(node, Crash.PROCESS_KILL);
+        }
+    }
+
+    private boolean isPaused(int node) {
+        return process(node).state() == State.PAUSED;
+    }
+
     void restart(int node) {
         if (!isDown(node)) {
             return;
@@ -140,6 +155,9 @@ final class ProcessNemesis {
     private void stop(FaultCase it, int node, long downNanos) {
         it.feel(!isDown(node));
         int incarnation = process(node).incarnations();
+        if (isPaused(node)) {
+            stoppedWhilePaused.put(node, incarnation);
+        }
         supervisor.stop(node);
         agenda.after(downNanos, () -> {
             if (process(node).incarnations() == incarnation) {
