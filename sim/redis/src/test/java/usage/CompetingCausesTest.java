@@ -78,7 +78,7 @@ class CompetingCausesTest {
 
         assertThat(cause.kind()).isEqualTo(Cause.Kind.EXPIRED_LOCK);
         assertThat(String.join("\n", cause.details()))
-                .contains("first continued with RPUSH invoices 1-2", "second also ran RPUSH invoices 1-2")
+                .contains("first continued with RPUSH invoices 1-2", "second sent RPUSH invoices 1-2")
                 .doesNotContain("may be unrelated");
     }
 

@@ -100,18 +100,18 @@ final class ExpiredLocks implements CauseFinder {
         long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
         long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
         List<Activity> work = work(chronicle, first, actsUntil, lease.key);
-        Optional<Duplicate> duplicate = duplicate(chronicle, work, second, disputed);
-        Optional<Activity> lateWork = duplicate
-                .map(Duplicate::ofHolder)
-                .or(() -> work.stream()
-                        .filter(effect -> effect.time() >= actsFrom)
-                        .findFirst());
-        lateWork.ifPresent(
-                effect -> evidence.add(effect.time(), effect, holder + " continued with " + describe(effect)));
+        List<Activity> afterLoss =
+                work.stream().filter(effect -> effect.time() >= actsFrom).toList();
+        // A request that the holder sent earlier can still be in flight when the lock expires.
+        Optional<Duplicate> duplicate = duplicate(chronicle, afterLoss, second, disputed)
+                .or(() -> duplicate(chronicle, work, second, disputed));
+        Optional<Activity> lateWork = duplicate.map(Duplicate::ofHolder).or(() -> afterLoss.stream().findFirst());
+        lateWork.ifPresent(effect -> evidence.add(
+                effect.time(), effect, holder + (effect.time() >= actsFrom ? " continued with " : " sent ") + describe(effect)));
         duplicate
                 .map(Duplicate::ofOther)
                 .ifPresent(effect -> evidence.add(
-                        effect.time(), effect, chronicle.nameOf(effect.machine()) + " also ran " + describe(effect)));
+                        effect.time(), effect, chronicle.nameOf(effect.machine()) + " sent " + describe(effect)));
         if (reliesOnLock && late != null) {
             String action = lease.hasDeletedLate
                     ? " deleted the lock of another holder with "
