@@ -34,7 +34,7 @@ class OrdersTest {
         assertThat(paid).as("paid orders").hasSize(30);
         assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - 30);
         assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrder(paid);
-        assertThat(db.queryColumn("select order_id from invoice")).as("invoices").containsExactlyInAnyOrder(paid);
+        assertThat(db.queryColumn("select order_id from invoice")).as("invoice").containsExactlyInAnyOrder(paid);
         assertThat(kafka.values("paid-orders")).as("events").containsOnly(paid);
     }
 }

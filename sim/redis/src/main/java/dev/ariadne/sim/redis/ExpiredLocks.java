@@ -105,9 +105,12 @@ final class ExpiredLocks implements CauseFinder {
         // A request that the holder sent earlier can still be in flight when the lock expires.
         Optional<Duplicate> duplicate = duplicate(chronicle, afterLoss, second, disputed)
                 .or(() -> duplicate(chronicle, work, second, disputed));
-        Optional<Activity> lateWork = duplicate.map(Duplicate::ofHolder).or(() -> afterLoss.stream().findFirst());
+        Optional<Activity> lateWork =
+                duplicate.map(Duplicate::ofHolder).or(() -> afterLoss.stream().findFirst());
         lateWork.ifPresent(effect -> evidence.add(
-                effect.time(), effect, holder + (effect.time() >= actsFrom ? " continued with " : " sent ") + describe(effect)));
+                effect.time(),
+                effect,
+                holder + (effect.time() >= actsFrom ? " continued with " : " sent ") + describe(effect)));
         duplicate
                 .map(Duplicate::ofOther)
                 .ifPresent(effect -> evidence.add(
