@@ -26,6 +26,9 @@ class DocumentedLinksTest {
         try (Stream<Path> reports = Files.list(DOCS.resolve("reports"))) {
             reports.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
+        try (Stream<Path> systems = Files.walk(DOCS.resolve("systems"), 2)) {
+            systems.filter(file -> file.endsWith("README.md")).forEach(pages::add);
+        }
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
             brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
