@@ -30,7 +30,7 @@ import org.apache.zookeeper.server.ZooKeeperServerMain;
 class CuratorTest {
     private static final int RECOVERY_SECONDS = 60;
 
-    /** The clients that Curator has told that they hold the latch or mutex. An ArrayList has no switch points. */
+    /** The clients that hold the latch or mutex according to Curator. An ArrayList has no switch points. */
     private final List<String> holders = new ArrayList<>();
 
     private interface Participant {
