@@ -122,8 +122,8 @@ final class Workload {
     private void send(KafkaProducer<String, String> producer, Sent sent, int bytes) {
         String id = Integer.toString(sent.id());
         String value = id + " ".repeat(bytes - id.length());
-        Partition partition = sent.partition();
-        producer.send(new ProducerRecord<>(partition.topic(), partition.index(), null, value), (metadata, e) -> {
+        Partition to = sent.partition();
+        var unused = producer.send(new ProducerRecord<>(to.topic(), to.index(), null, value), (metadata, e) -> {
             if (e != null) {
                 errors.add("send", sent.producer(), e);
             } else {
