@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Records what the clients have sent and received, and checks it against Kafka's guarantees. */
+/** Stores the sent and received records, and checks them against Kafka's guarantees. */
 final class History {
     /** The result of a transaction, as its producer knows it. */
     enum Outcome {

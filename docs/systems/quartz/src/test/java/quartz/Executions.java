@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows the executions of jobs by reading what the nodes print. */
+/** Tracks job executions by parsing the output of the nodes. */
 final class Executions {
     private record Execution(Machine node, String job, String trigger) {}
 

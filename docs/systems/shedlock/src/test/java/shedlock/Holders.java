@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Follows the holders of the locks by reading what the nodes print. */
+/** Tracks the holder of each lock by parsing the output of the nodes. */
 final class Holders {
     /** ShedLock rounds times to milliseconds, so a lock can expire slightly early. */
     private static final long ROUNDING_NANOS = 2_000_000;
