@@ -68,7 +68,10 @@ final class SitePasses {
 
     /** Passes a switch point, at which the thread may be held or preempted. */
     void point(Use use) {
-        if (thread.mayBeLoadingClass && thread.hasExtraPoints && isLoadingClass()) {
+        // The JVM holds a lock of its own while it links a class and calls a loader. Another thread that needs the
+        // class
+        // would block where the scheduler cannot see it, so threads do not switch inside a loader.
+        if (thread.loaderDepth > 0 && thread.hasExtraPoints) {
             return;
         }
         Site site = current();
@@ -96,17 +99,6 @@ final class SitePasses {
             thread.holdFor(1); // the fault begins in a separate event
         }
         letTimePassIfSpinning(site);
-    }
-
-    /**
-     * The JVM holds a lock of its own while it links a class and calls a loader. Another thread that needs the class would block where the
-     * scheduler cannot see it, so threads do not switch inside a loader.
-     */
-    private boolean isLoadingClass() {
-        thread.mayBeLoadingClass = SimThread.simulate(() -> WALKER.walk(
-                frames -> frames.anyMatch(frame -> ClassLoader.class.isAssignableFrom(frame.getDeclaringClass())
-                        && frame.getMethodName().equals("loadClass"))));
-        return thread.mayBeLoadingClass;
     }
 
     private void hold(Site site, Site before, long nanos) {

@@ -34,6 +34,8 @@ final class ClassRules {
                 "ProgramLoaders.isSerial",
                 "ProgramLoaders.serialLock");
         rules.answerIf(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.isHook", "ProgramLoaders.hook");
+        rules.before(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.beginsLoading");
+        rules.after(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.endsLoading");
         // Shared classes are loaded once for all runs, so loading them must not take simulated time.
         rules.outsideIf(loader + "loadClass(" + STRING + "Z)" + CLASS, "ProgramLoaders.isOfHost");
         rules.returns(

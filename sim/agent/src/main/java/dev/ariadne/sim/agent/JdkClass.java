@@ -149,6 +149,7 @@ final class JdkClass extends ClassVisitor {
             Label otherwise = new Label();
             super.visitJumpInsn(Opcodes.IFEQ, otherwise);
             callWithAll(answer.hook(), Type.getReturnType(descriptor));
+            leave();
             super.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
             goOnAt(otherwise);
         }

@@ -30,6 +30,9 @@ final class ProgramMethod extends CallRewriter {
     /** Whether this is a static initializer that the JVM runs; see {@code JvmInitializers}. */
     private final boolean isJvmInitializer;
 
+    /** Whether this is the method through which the JVM requests a class from a loader. */
+    private final boolean isLoadClass;
+
     private final SwitchPoints points;
     private final boolean hasFrames;
     private final boolean canLinkLate;
@@ -87,6 +90,7 @@ final class ProgramMethod extends CallRewriter {
         isStatic = (access & Opcodes.ACC_STATIC) != 0;
         isJvmInitializer = method.equals("<clinit>") && !context.shape().isReusable;
         isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
+        isLoadClass = !isStatic && (method + descriptor).equals("loadClass(Ljava/lang/String;)Ljava/lang/Class;");
         points = new SwitchPoints(
                 mv, context, method, source, !context.leanMethods().contains(method + descriptor));
         hasFrames = version >= Opcodes.V1_6;
@@ -97,8 +101,9 @@ final class ProgramMethod extends CallRewriter {
     @Override
     public void visitCode() {
         super.visitCode();
-        if (method.equals("loadClass(Ljava/lang/String;)Ljava/lang/Class;") && !isStatic) {
+        if (isLoadClass) {
             findHooks();
+            loading("beginsLoading");
         }
         if (turns >= 0) {
             super.visitInsn(Opcodes.ICONST_0);
@@ -114,8 +119,25 @@ final class ProgramMethod extends CallRewriter {
                 points.beforeMonitor(SwitchPoints.simpleName(owner) + (isStatic ? ".class" : ""));
             }
             monitor("enter");
+        }
+        if (isSynchronized || isLoadClass) {
             super.visitLabel(from);
         }
+    }
+
+    /** Emits the code that runs last, whether the method returns or throws. */
+    private void leave() {
+        if (isSynchronized) {
+            monitor("leave");
+        }
+        if (isLoadClass) {
+            loading("endsLoading");
+        }
+    }
+
+    private void loading(String hook) {
+        super.visitVarInsn(Opcodes.ALOAD, 0);
+        call(Rules.hook("ProgramLoaders." + hook), OBJECT_TO_NOTHING);
     }
 
     /** Emits code that makes a class loader return the hook classes, regardless of the loader's own delegation rules. */
@@ -178,8 +200,8 @@ final class ProgramMethod extends CallRewriter {
             releases.endSelfCoveringRanges();
             call(Rules.hook("MonitorHooks.leave"), OBJECT_TO_NOTHING);
         } else {
-            if (isSynchronized && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
-                monitor("leave");
+            if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                leave();
             }
             super.visitInsn(opcode);
         }
@@ -187,13 +209,13 @@ final class ProgramMethod extends CallRewriter {
 
     @Override
     public void visitMaxs(int stack, int locals) {
-        if (isSynchronized) {
+        if (isSynchronized || isLoadClass) {
             super.visitLabel(to);
             super.visitTryCatchBlock(from, to, to, null);
             if (hasFrames) {
                 frame(new Frame(isStatic ? List.of() : List.of(owner), List.of("java/lang/Throwable")));
             }
-            monitor("leave");
+            leave();
             super.visitInsn(Opcodes.ATHROW);
         }
         points.endOfMethod();

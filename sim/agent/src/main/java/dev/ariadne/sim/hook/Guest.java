@@ -29,8 +29,8 @@ public abstract class Guest {
     /** Whether this thread stops at the switch points that the legacy scheduler does not have. */
     public boolean hasExtraPoints;
 
-    /** Set when this thread enters one of the program's own class loaders. The scheduler clears it. */
-    public boolean mayBeLoadingClass;
+    /** The number of calls of {@code ClassLoader.loadClass(String)} on this thread's stack. */
+    public int loaderDepth;
 
     /** The JDK collection on which the program most recently called a method. It is set only if the run interleaves field accesses. */
     @Nullable

@@ -148,21 +148,37 @@ public final class ProgramLoaders {
 
     /** Returns whether the class requested from a loader is a hook. Every loader must find the hooks, and the program must not see the request. */
     public static boolean isHook(ClassLoader loader, @Nullable String className) {
-        boolean isOwnLoader = registration(loader) != null && !(loader instanceof ProgramLoader);
-        return isOwnLoader ? isHook(className) : isInHooks(className);
+        return isHook(className);
     }
 
-    /** Called at the start of {@code loadClass} in a loader that a program has created. */
     public static boolean isHook(@Nullable String className) {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.mayBeLoadingClass = true;
-        }
-        return isInHooks(className);
+        return className != null && className.startsWith(HOOKS);
     }
 
-    private static boolean isInHooks(@Nullable String className) {
-        return className != null && className.startsWith(HOOKS);
+    /** Called at the start of {@code loadClass(String)}, which is the method that the JVM calls. */
+    public static void beginsLoading(ClassLoader loader) {
+        beginsLoading((Object) loader);
+    }
+
+    /** @param receiver an object of the program that has such a method, and need not be a class loader */
+    public static void beginsLoading(Object receiver) {
+        changeDepth(receiver, 1);
+    }
+
+    /** Called when {@code loadClass(String)} returns or throws. */
+    public static void endsLoading(ClassLoader loader) {
+        endsLoading((Object) loader);
+    }
+
+    public static void endsLoading(Object receiver) {
+        changeDepth(receiver, -1);
+    }
+
+    private static void changeDepth(Object receiver, int change) {
+        Guest guest = Guest.of(Thread.currentThread());
+        if (guest != null && receiver instanceof ClassLoader) {
+            guest.loaderDepth += change;
+        }
     }
 
     public static Class<?> hook(ClassLoader loader, String className) throws ClassNotFoundException {

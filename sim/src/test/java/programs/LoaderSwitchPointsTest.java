@@ -1,0 +1,109 @@
+package programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Switch points inside a program's own class loader never switch threads, and cost no more than other switch points. */
+class LoaderSwitchPointsTest {
+    /** Reports whether another thread ran while the main thread passed switch points, inside a loader and after it. */
+    public static final class Program {
+        private static volatile int progress;
+        private static int points;
+        static int entries;
+
+        private Program() {}
+
+        private static class Inheriting extends ClassLoader {
+            @Override
+            protected Class<?> findClass(String name) throws ClassNotFoundException {
+                work("inside", 20);
+                throw new ClassNotFoundException(name);
+            }
+        }
+
+        private static final class Overriding extends Inheriting {
+            @Override
+            public synchronized Class<?> loadClass(String name) throws ClassNotFoundException {
+                return findClass(name);
+            }
+        }
+
+        public static void main(String[] arguments) {
+            points = Integer.parseInt(arguments[1]);
+            Thread other = new Thread(() -> {
+                for (int i = 0; i < 10_000; i++) {
+                    progress++;
+                }
+            });
+            other.start();
+            try {
+                switch (arguments[0]) {
+                    case "inheriting" -> new Inheriting().loadClass("Missing");
+                    case "overriding" -> new Overriding().loadClass("Missing");
+                    default -> work("outside", 20);
+                }
+            } catch (ClassNotFoundException expected) {
+                points = 1_000;
+                work("after", 0);
+            }
+        }
+
+        private static void work(String place, int depth) {
+            if (depth > 0) {
+                work(place, depth - 1);
+                return;
+            }
+            int before = progress;
+            for (int i = 0; i < points; i++) {
+                synchronized (Program.class) {
+                    entries++;
+                }
+            }
+            System.out.println(place + (progress == before ? " alone" : " interleaved"));
+        }
+    }
+
+    private static List<String> run(String loader, int points) {
+        List<String> printed = new ArrayList<>();
+        Sim result = Sim.play(
+                sim -> {
+                    sim.machine("one").onPrint(printed::add).main(Program.class.getName(), loader, "" + points);
+                    sim.runFor(Duration.ofSeconds(100));
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
+        assertThat(result.violation()).isNull();
+        return printed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inheriting", "overriding"})
+    void threads_switch_again_after_a_loader_has_thrown(String loader) {
+        assertThat(run(loader, 1_000)).containsExactly("inside alone", "after interleaved");
+    }
+
+    @Test
+    @Tag("live")
+    void switch_point_inside_a_loader_is_cheap() {
+        cpuTime("none");
+        assertThat(cpuTime("inheriting"))
+                .isLessThan(cpuTime("none").multipliedBy(3).plusMillis(300));
+    }
+
+    private static Duration cpuTime(String loader) {
+        Duration before = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+        assertThat(run(loader, 200_000)).isNotEmpty();
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before);
+    }
+}
