@@ -137,6 +137,7 @@ final class FileRules {
         rules.outside(
                 jrt + "JrtFileSystemProvider.getTheFileSystem()Ljava/nio/file/FileSystem;",
                 jrt + "SystemImage.open()L" + jrt + "SystemImage;",
+                jrt + "SystemImage.open(Ljdk/internal/jimage/PreviewMode;)L" + jrt + "SystemImage;",
                 jrt + "JrtFileSystem.checkNode(L" + jrt + "JrtPath;)" + node,
                 jrt + "JrtFileSystem.getFileContent(L" + jrt + "JrtPath;)[B",
                 jrt + "JrtFileSystem.cleanup()V");

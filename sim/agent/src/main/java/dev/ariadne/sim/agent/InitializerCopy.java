@@ -54,12 +54,12 @@ final class InitializerCopy {
         }
         byte[] rewritten = JdkClass.rewrite(copy, rules, new Hierarchy(files, any -> false), name, false);
         Unsafe unsafe = Unsafe.getUnsafe();
-        Lookup trusted =
-                (Lookup) unsafe.getReference(Lookup.class, unsafe.objectFieldOffset(Lookup.class, "IMPL_LOOKUP"));
         try {
+            long offset = unsafe.staticFieldOffset(Lookup.class.getDeclaredField("IMPL_LOOKUP"));
+            Lookup trusted = (Lookup) unsafe.getReference(Lookup.class, offset);
             Lookup defined = trusted.in(host).defineHiddenClass(rewritten, true, Lookup.ClassOption.NESTMATE);
             return (Runnable) unsafe.allocateInstance(defined.lookupClass());
-        } catch (IllegalAccessException | InstantiationException e) {
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot copy the static initializer of " + host.getName(), e);
         }
     }

@@ -11,6 +11,7 @@ final class NetRules {
     private static final int JDK = Runtime.version().feature();
     private static final String CH = "sun/nio/ch/";
     private static final String DESCRIPTOR = "Ljava/io/FileDescriptor;";
+    private static final String TWO_THREADS = "Ljava/lang/Thread;Ljava/lang/Thread;";
 
     /** The dispatcher of files, which older releases also use for pipes. JDK 20 moved its methods into a superclass. */
     private static final String PIPES = JDK >= 20 && JDK < 25 ? "UnixFileDispatcherImpl." : "FileDispatcherImpl.";
@@ -33,7 +34,8 @@ final class NetRules {
             Set.of(
                     CH + "SocketDispatcher.preClose(" + DESCRIPTOR + ")V",
                     CH + "SocketDispatcher.preClose(" + DESCRIPTOR + "JJ)V",
-                    CH + "UnixDispatcher.implPreClose(" + DESCRIPTOR + "JJ)V"),
+                    CH + "UnixDispatcher.implPreClose(" + DESCRIPTOR + "JJ)V",
+                    CH + "UnixDispatcher.implPreClose(" + DESCRIPTOR + TWO_THREADS + ")V"),
             Set.of(CH + "EPoll.create()I"),
             Set.of(CH + "EPoll.wait(IJII)I"),
             Set.of("java/net/InetAddress.getLocalHost()Ljava/net/InetAddress;"),
@@ -127,6 +129,7 @@ final class NetRules {
             rules.answer(type + "preClose(" + DESCRIPTOR + ")V", "SocketHooks.preClose");
             rules.answer(type + "preClose(" + DESCRIPTOR + "JJ)V", "SocketHooks.preClose");
             rules.answer(type + "implPreClose(" + DESCRIPTOR + "JJ)V", "SocketHooks.preClose");
+            rules.answer(type + "implPreClose(" + DESCRIPTOR + TWO_THREADS + ")V", "SocketHooks.preClose");
         }
     }
 
@@ -186,6 +189,7 @@ final class NetRules {
         rules.call(CH + "IOUtil.drain(I)Z", "PollHooks.drain");
         rules.call(CH + "IOUtil.drain1(I)I", "PollHooks.drain1");
         rules.call(CH + "IOUtil.configureBlocking(" + DESCRIPTOR + "Z)V", "PollHooks.configureBlocking");
+        rules.call(CH + "IOUtil.configureBlocking(IZ)V", "PollHooks.configureBlocking");
         rules.call(CH + "FileDispatcherImpl.closeIntFD(I)V", "PollHooks.closeIntFD");
         String provider = "java/nio/channels/spi/AsynchronousChannelProvider.openAsynchronous";
         String group = "SocketChannel(Ljava/nio/channels/AsynchronousChannelGroup;)Ljava/nio/channels/Asynchronous";

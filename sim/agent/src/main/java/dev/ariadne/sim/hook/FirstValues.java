@@ -53,8 +53,7 @@ final class FirstValues {
 
     /** Reuses the JVM's time zone database, which is too large for each process to parse. */
     private static void addZoneProviders(Guest guest) {
-        long offset = Guest.UNSAFE.objectFieldOffset(ZoneRulesProvider.class, "PROVIDERS");
-        List<?> real = (List<?>) Guest.UNSAFE.getReference(ZoneRulesProvider.class, offset);
+        List<?> real = (List<?>) StaticOffsets.read(ZoneRulesProvider.class, "PROVIDERS", CopyOnWriteArrayList.class);
         ZoneRulesProvider.registerProvider((ZoneRulesProvider) real.get(0));
         ServiceLoader.load(ZoneRulesProvider.class, guest.systemLoader()).forEach(ZoneRulesProvider::registerProvider);
     }

@@ -55,7 +55,7 @@ public final class HashHooks {
         // Otherwise the first run that uses a null key would draw this hash, and later runs would not.
         for (Class<?> map : new Class<?>[] {WeakHashMap.class, IdentityHashMap.class}) {
             UNSAFE.ensureClassInitialized(map);
-            settle(UNSAFE.getReference(map, UNSAFE.objectFieldOffset(map, "NULL_KEY")), "null key");
+            settle(StaticOffsets.read(map, "NULL_KEY", Object.class), "null key");
         }
     }
 

@@ -6,7 +6,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /** Initializes a reusable class at every point where the JVM would initialize an ordinary one. */
@@ -148,7 +147,7 @@ public final class InitHooks {
         ClassShape shape = ProgramLoaders.shape(type);
         return (shape == null || !shape.hasCheck)
                 ? real
-                : !isReady(Guest.UNSAFE.getReference(type, Guest.UNSAFE.objectFieldOffset(type, ClassShape.STATE)));
+                : !isReady(Guest.UNSAFE.getReference(type, StaticFields.stateOffset(type)));
     }
 
     public static Object staticFieldBase(Object real, Object unsafe, Field field) {
@@ -158,9 +157,7 @@ public final class InitHooks {
 
     public static long staticFieldOffset(long real, Object unsafe, Field field) {
         Class<?> storage = storage(field);
-        return storage == field.getDeclaringClass()
-                ? real
-                : Unsafe.getUnsafe().objectFieldOffset(storage, field.getName());
+        return storage == field.getDeclaringClass() ? real : StaticFields.offset(storage, field.getName());
     }
 
     private static Class<?> storage(Field field) {

@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces epoll, which selectors and asynchronous channel groups use on Linux, and pipes. */
@@ -23,6 +24,8 @@ public final class PollHooks {
     private static final MethodHandle DRAIN_1 = Native.of(IO, "drain1", int.class, int.class);
     private static final MethodHandle CONFIGURE_BLOCKING =
             Native.of(IO, "configureBlocking", void.class, FileDescriptor.class, boolean.class);
+    private static final @Nullable MethodHandle CONFIGURE_NUMBER =
+            Native.find(IO, "configureBlocking", void.class, int.class, boolean.class);
     private static final MethodHandle CLOSE = closeNumber();
 
     // The layout of an array of events.
@@ -154,6 +157,19 @@ public final class PollHooks {
     private static byte @Nullable [] read(Guest guest, int descriptor, int most) throws IOException {
         try {
             return guest.net().read(descriptor, most);
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    public static void configureBlocking(int descriptor, boolean isBlocking) throws Throwable {
+        Guest guest = Descriptors.enterOr();
+        if (guest == null) {
+            Objects.requireNonNull(CONFIGURE_NUMBER).invokeExact(descriptor, isBlocking);
+            return;
+        }
+        try {
+            guest.net().configureBlocking(descriptor, isBlocking);
         } finally {
             guest.inside = false;
         }

@@ -286,6 +286,10 @@ public final class SocketHooks {
         preClose(dispatcher, socket);
     }
 
+    public static void preClose(Object dispatcher, FileDescriptor socket, Thread reader, Thread writer) {
+        preClose(dispatcher, socket);
+    }
+
     /** Called before a socket that threads are using is closed. */
     public static void preClose(Object dispatcher, FileDescriptor socket) {
         Guest guest = Descriptors.enter();

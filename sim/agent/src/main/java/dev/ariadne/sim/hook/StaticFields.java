@@ -13,6 +13,7 @@ public final class StaticFields {
 
     private final Class<?> type;
     private final String[] names;
+    private final String[] descriptors;
     private final long[] offsets;
 
     /** Size of each primitive field in bytes, and 0 for a reference. */
@@ -26,11 +27,12 @@ public final class StaticFields {
         this.type = type;
         Map<String, String> fields = Objects.requireNonNull(ProgramLoaders.shape(type)).staticFields;
         names = fields.keySet().toArray(new String[0]);
+        descriptors = fields.values().toArray(new String[0]);
         offsets = new long[names.length];
         sizes = new int[names.length];
         int index = 0;
-        for (String descriptor : fields.values()) {
-            offsets[index] = UNSAFE.objectFieldOffset(type, names[index]);
+        for (String descriptor : descriptors) {
+            offsets[index] = StaticOffsets.of(type, names[index], descriptor);
             sizes[index++] = switch (descriptor.charAt(0)) {
                 case 'Z', 'B' -> Byte.BYTES;
                 case 'C', 'S' -> Short.BYTES;
@@ -39,7 +41,17 @@ public final class StaticFields {
                 default -> 0;
             };
         }
-        stateOffset = UNSAFE.objectFieldOffset(type, ClassShape.STATE);
+        stateOffset = stateOffset(type);
+    }
+
+    static long stateOffset(Class<?> type) {
+        return StaticOffsets.of(type, ClassShape.STATE, "Ljava/lang/Object;");
+    }
+
+    /** Returns the offset of one of the {@linkplain ClassShape#staticFields static fields} of a program class. */
+    static long offset(Class<?> type, String name) {
+        ClassShape shape = Objects.requireNonNull(ProgramLoaders.shape(type));
+        return StaticOffsets.of(type, name, Objects.requireNonNull(shape.staticFields.get(name)));
     }
 
     /** Initializes the class if necessary. */
@@ -98,12 +110,12 @@ public final class StaticFields {
     /** Drops the references in the static fields of a generated class that no process will use again. */
     public static void release(Class<?> type) {
         ClassShape shape = ProgramLoaders.shape(type);
-        if (shape == null) {
+        if (shape == null || UNSAFE.shouldBeInitialized(type)) {
             return;
         }
         for (Map.Entry<String, String> field : shape.staticFields.entrySet()) {
             if (field.getValue().length() > 1) {
-                UNSAFE.putReference(type, UNSAFE.objectFieldOffset(type, field.getKey()), null);
+                UNSAFE.putReference(type, offset(type, field.getKey()), null);
             }
         }
     }
@@ -111,7 +123,7 @@ public final class StaticFields {
     /** Copies the values to the fields of the same names in another class. */
     public void copyTo(Class<?> other) {
         for (int i = 0; i < offsets.length; i++) {
-            write(other, UNSAFE.objectFieldOffset(other, names[i]), sizes[i], read(i));
+            write(other, StaticOffsets.of(other, names[i], descriptors[i]), sizes[i], read(i));
         }
     }
 

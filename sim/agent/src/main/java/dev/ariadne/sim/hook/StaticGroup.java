@@ -141,8 +141,7 @@ public final class StaticGroup {
 
     private long offset(int index) {
         if (offsets[index] == 0) {
-            // Unlike reflection, this lookup hides no field. HotSpot keeps static fields in the Class object.
-            offsets[index] = Guest.UNSAFE.objectFieldOffset(type(), fields.get(index));
+            offsets[index] = StaticOffsets.of(type(), fields.get(index), descriptors.get(index));
         }
         return offsets[index];
     }
