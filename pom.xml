@@ -55,29 +55,29 @@
 
     <antithesis.version>1.4.4</antithesis.version>
     <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <clojure.version>1.12.6</clojure.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <clojure.version>1.12.7</clojure.version>
+    <errorprone.version>2.42.0</errorprone.version> <!-- Later versions need JDK 21. -->
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version> <!-- The documented seeds and bugs depend on this version. -->
     <jmh.version>1.37</jmh.version>
-    <jqwik.version>1.9.3</jqwik.version>
+    <jqwik.version>1.9.3</jqwik.version> <!-- Later versions have different terms of use. -->
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <microraft.version>0.7</microraft.version>
-    <netty.version>4.2.7.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <junit.version>5.14.5</junit.version> <!-- The simulator must work in projects that use JUnit 5. -->
+    <microraft.version>0.7</microraft.version> <!-- The documented seeds and bugs depend on this version. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.4.1</prometheus.version>
-    <logback.version>1.5.38</logback.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <logback.version>1.6.8</logback.version>
     <log4j.version>2.26.1</log4j.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
 
     <!-- Recorded histories with known verdicts. Tests that read them are skipped if the directory is absent. -->
     <checker.histories>${maven.multiModuleProjectDirectory}/../shared/data/histories</checker.histories>
@@ -247,12 +247,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifestEntries>
@@ -264,17 +264,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <!-- The simulator shares a class path with the programs that it runs, so its jars contain relocated copies of their libraries. -->
@@ -533,7 +533,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.4.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -547,7 +547,7 @@
             <!-- Javadoc cannot filter by annotation, so it reads a copy of the sources in which @Internal elements are tagged @hidden. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>api-sources</id>
@@ -582,7 +582,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.3</version>
+            <version>3.12.0</version>
             <configuration>
               <sourcepath>${api.sources}</sourcepath>
               <!-- The API refers to classes of the internal packages. -->

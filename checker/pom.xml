@@ -39,7 +39,7 @@
         <!-- Compiles the Clojure sources after the Java classes that they use. One JVM and a fixed order keep the build reproducible. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>compile-clojure</id>

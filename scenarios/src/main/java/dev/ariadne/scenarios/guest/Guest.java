@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
  * @param sources the resources that hold the source code of our clients, each named after its class
  */
 public record Guest(String name, String title, String dependencies, List<String> sources) {
-    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies";
 
     /** The prefix of Maven's error lines. */
     private static final String ERROR = "[ERROR]";
