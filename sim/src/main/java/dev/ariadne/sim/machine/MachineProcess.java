@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     final ThreadedHost host;
     final Threads threads;
+    /** A process can have thousands of virtual threads, so a deadlock report shows only the oldest. */
+    private static final int REPORTED_VIRTUAL_THREADS = 20;
+
     private final ActivityRecorder activities;
     private final Sockets sockets;
     private final MachineProgram program;
@@ -351,7 +355,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         if (innermost != thrown) {
             host.trace().tell(host.worldNow(), "cause", host.id(), host.id(), innermost.toString());
         }
-        warn("uncaught exception in thread " + thread.thread().getName() + ": " + Failures.describe(thrown) + " at "
+        warn("uncaught exception in thread " + thread.name() + ": " + Failures.describe(thrown) + " at "
                 + Stacks.place(thread, innermost));
         return true;
     }
@@ -379,13 +383,23 @@ final class MachineProcess implements Booted, ThreadOwner {
         }
     }
 
-    /** If all threads are blocked permanently, returns the non-daemon threads that still have work to do. Otherwise returns an empty list. */
+    /**
+     * If all threads are blocked permanently, returns the non-daemon threads that still have work to do, and the virtual threads that they may be
+     * waiting for. Otherwise returns an empty list.
+     */
     private List<SimThread> waitingForGood() {
-        return exit != null || isOver || !threads.isStuck()
-                ? List.of()
-                : threads.alive().stream()
-                        .filter(thread -> !thread.thread().isDaemon() && !Stacks.isIdle(thread.thread()))
-                        .toList();
+        if (exit != null || isOver || !threads.isStuck()) {
+            return List.of();
+        }
+        List<SimThread> waiting = threads.alive().stream()
+                .filter(thread -> !thread.thread().isDaemon() && !Stacks.isIdle(thread.thread()))
+                .toList();
+        Stream<SimThread> virtual = threads.alive().stream()
+                .filter(thread -> thread.isVirtual() && !Stacks.isIdle(thread.thread()))
+                .limit(REPORTED_VIRTUAL_THREADS);
+        return waiting.isEmpty()
+                ? waiting
+                : Stream.concat(waiting.stream(), virtual).toList();
     }
 
     /** Is called when the test has ended. From then on, the test cannot wake the test code that runs in this process. */

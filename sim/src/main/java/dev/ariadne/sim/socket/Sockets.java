@@ -406,6 +406,23 @@ public final class Sockets extends NetCalls {
     }
 
     @Override
+    public void park(int descriptor, int bits, long nanos) {
+        Descriptor awaited = polled(descriptor);
+        long start = host.now();
+        long until = nanos == 0 || nanos > Long.MAX_VALUE / 4 ? Long.MAX_VALUE : start + nanos;
+        boolean waits = true;
+        while (waits && (awaited.readyNow() & (bits | ERROR | HANG_UP)) == 0) {
+            waits = awaited.waiting.park(thread(), until == Long.MAX_VALUE ? until : until - host.now());
+        }
+        if (!waits && host.now() >= until) {
+            awaited.timedOut(bits);
+        }
+        if (awaited instanceof Watcher watcher && host.now() > start) {
+            watcher.idleSelections = 0; // the selections before and after this wait do not block
+        }
+    }
+
+    @Override
     public int watcher() {
         return add(new Watcher());
     }

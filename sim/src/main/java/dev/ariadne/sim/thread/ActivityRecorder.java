@@ -154,7 +154,7 @@ public final class ActivityRecorder implements ActivityLog {
                 Throwable acquisition = holding.acquisition();
                 StackTraceElement[] taken =
                         acquisition == null ? new StackTraceElement[0] : acquisition.getStackTrace();
-                add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.thread().getName());
+                add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.name());
                 add(origins.of(owner, taken), Kind.LOCK_HELD, holding.name(), 0, owner.isAlive() ? "" : "ended");
             }
         });

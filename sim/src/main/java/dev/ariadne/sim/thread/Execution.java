@@ -174,6 +174,10 @@ final class Execution {
         if (continuation == null || (there == null && !hasFrames)) {
             return thread.thread().getStackTrace();
         }
+        if (thread.thread()
+                == Thread.currentThread()) { // a request for the carrier's stack would add frames of its own
+            return Continuations.above(new Throwable().getStackTrace());
+        }
         return there == null ? Continuations.stack(continuation) : Continuations.above(there.getStackTrace());
     }
 }

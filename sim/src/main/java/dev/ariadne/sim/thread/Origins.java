@@ -38,7 +38,7 @@ final class Origins {
         }
         List<StackTraceElement> frames = known.computeIfAbsent(user.isEmpty() ? library : user, List::copyOf);
         StackTraceElement called = user.isEmpty() || library.isEmpty() ? null : library.get(0);
-        return new Origin(thread.thread().getName(), frames, false, called);
+        return new Origin(thread.name(), frames, false, called);
     }
 
     private static boolean isOfProgram(StackTraceElement frame) {

@@ -147,7 +147,7 @@ public final class Relay {
         SimThread last = running;
         return last == null || !isOpen
                 ? Optional.empty()
-                : Optional.of(last.thread().getName() + " on " + last.threads.owner.name());
+                : Optional.of(last.name() + " on " + last.threads.owner.name());
     }
 
     /** Returns whether the driver is waiting for simulated threads to return control. Any thread may call this. */

@@ -3,6 +3,7 @@ package dev.ariadne.sim.thread;
 import dev.ariadne.sim.hook.Baton;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.ThreadHooks;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
@@ -125,6 +126,15 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         return thread;
     }
 
+    /** Returns the name of this thread in reports. A virtual thread without a name is identified by its ID. */
+    public String name() {
+        return isVirtual() && thread.getName().isEmpty() ? "virtual-" + ThreadHooks.number(thread) : thread.getName();
+    }
+
+    public boolean isVirtual() {
+        return ThreadHooks.isVirtual(thread);
+    }
+
     /** Returns the name of this thread in traces. */
     String label() {
         return label;
@@ -145,7 +155,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public String toString() {
-        return thread.getName() + " (" + number + ")";
+        return name() + " (" + number + ")";
     }
 
     // Turns.
@@ -461,6 +471,13 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             point();
         }
         isPermitted = false;
+    }
+
+    /** Consumes the permit of {@link #unpark}. Returns whether a park must end, because there was a permit or this thread is interrupted. */
+    boolean takePermit() {
+        boolean ends = isPermitted || isInterrupted;
+        isPermitted = false;
+        return ends;
     }
 
     @Override

@@ -75,8 +75,7 @@ final class SwitchRecorder {
 
     private void add(Kind kind, SimThread thread, Site site, long nanos) {
         SimThread.simulate(() -> {
-            Origin origin =
-                    new Origin(thread.thread().getName(), List.of(site.code().frame()), false);
+            Origin origin = new Origin(thread.name(), List.of(site.code().frame()), false);
             String subject = site.code().subject();
             host.trace()
                     .add(

@@ -28,6 +28,20 @@ public final class WaitingThreads {
         return !thread.hasTimedOut();
     }
 
+    /**
+     * Parks the current thread until the resource changes. Returns false if the timeout has expired, or if the thread is unparked or interrupted.
+     *
+     * @param nanos the timeout, or {@link Long#MAX_VALUE} for none
+     */
+    public boolean park(SimThread thread, long nanos) {
+        if (thread.takePermit() || nanos <= 0) {
+            return false;
+        }
+        thread.showWaiting(nanos != Long.MAX_VALUE);
+        boolean hasTime = await(thread, nanos, true);
+        return !thread.takePermit() && hasTime;
+    }
+
     /** Like {@link #await(SimThread)}, for a change that only another thread of the process can make. */
     public void awaitThreads(SimThread thread) {
         threads.add(thread);

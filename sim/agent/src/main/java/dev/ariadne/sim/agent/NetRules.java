@@ -51,6 +51,7 @@ final class NetRules {
         multicast(rules);
         unixDomain(rules);
         waiting(rules);
+        pollers(rules);
         names(rules);
         interfaces(rules);
         http(rules);
@@ -196,6 +197,15 @@ final class NetRules {
         rules.call(provider + group + "SocketChannel;", "GroupHooks.open");
         rules.call(provider + "Server" + group + "ServerSocketChannel;", "GroupHooks.openServer");
         rules.search(CH + "EPollSelectorImpl", CH + "EPollPort", CH + "EventFD", CH + "NioSocketImpl");
+    }
+
+    /** Replaces the calls of the pollers of virtual threads, so that a machine does not even initialize their class. */
+    private static void pollers(Rules rules) {
+        rules.call(CH + "Poller.poll(IIJLjava/util/function/BooleanSupplier;)V", "PollerHooks.poll");
+        rules.call(CH + "Poller.pollSelector(IJ)V", "PollerHooks.pollSelector");
+        for (String parameters : List.of("I", "II", "Ljava/lang/Thread;")) {
+            rules.call(CH + "Poller.stopPoll(" + parameters + ")V", "PollerHooks.stopPoll");
+        }
     }
 
     private static void names(Rules rules) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The system calls that the JDK uses for sockets, channels and selectors. Their descriptors never collide with real ones. The only calls that can
- * block are polls, blocking writes, lingering closes and pings.
+ * block are polls, parks, blocking writes, lingering closes and pings.
  */
 public abstract class NetCalls {
     /** The byte count that means the end of a stream. */
@@ -160,6 +160,14 @@ public abstract class NetCalls {
      * @param millis the timeout, or a negative number for none
      */
     public abstract int poll(int descriptor, int bits, long millis);
+
+    /**
+     * Parks a virtual thread until a descriptor is ready for any of the given events. Unlike {@link #poll}, this wait also ends when the thread is
+     * unparked or interrupted.
+     *
+     * @param nanos the timeout, or 0 for none
+     */
+    public abstract void park(int descriptor, int bits, long nanos);
 
     /** Creates an epoll set. */
     public abstract int watcher();

@@ -53,7 +53,7 @@ public final class ThreadGroupHooks {
     public static Thread[] platformThreads() {
         List<Thread> found = new ArrayList<>();
         for (Thread thread : Objects.requireNonNull(Guest.current()).threads()) {
-            if (!thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread")) {
+            if (!ThreadHooks.isVirtual(thread)) {
                 found.add(thread);
             }
         }

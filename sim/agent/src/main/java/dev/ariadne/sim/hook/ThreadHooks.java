@@ -115,6 +115,11 @@ public final class ThreadHooks {
         return Guest.UNSAFE.getLong(thread, ID) & NUMBER;
     }
 
+    /** Returns whether the thread is a virtual thread of a machine. */
+    public static boolean isVirtual(Thread thread) {
+        return thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
+    }
+
     /** Returns false if a real thread is certainly not blocked on a monitor. This is much cheaper than the JVM's management interface. */
     public static boolean mayBeBlockedInJvm(Thread thread) {
         return STATUS < 0 || (Guest.UNSAFE.getIntVolatile(thread, STATUS) & BLOCKED_ON_MONITOR) != 0;
