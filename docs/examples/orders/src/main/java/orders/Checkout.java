@@ -4,10 +4,12 @@ import static jakarta.persistence.LockModeType.PESSIMISTIC_WRITE;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpStatus;
-import org.springframework.retry.support.RetryTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -20,12 +22,11 @@ import org.springframework.web.server.ResponseStatusException;
 /** Takes orders. The customer chooses the order's ID, and may repeat a request that failed. */
 @RestController
 class Checkout {
-    private final RetryTemplate retries = RetryTemplate.builder()
-            .retryOn(DataAccessException.class)
-            .retryOn(TransactionException.class)
-            .maxAttempts(3)
-            .fixedBackoff(50)
-            .build();
+    private final RetryTemplate retries = new RetryTemplate(RetryPolicy.builder()
+            .includes(DataAccessException.class, TransactionException.class)
+            .maxRetries(2)
+            .delay(Duration.ofMillis(50))
+            .build());
 
     @PersistenceContext
     private EntityManager entities;
@@ -44,7 +45,7 @@ class Checkout {
     void order(@PathVariable String id, @RequestParam String product) {
         Order order = transactions.execute(status -> reserve(id, product));
         if (!order.paid) {
-            retries.execute(attempt -> transactions.execute(status -> pay(id)));
+            retries.invoke(() -> transactions.execute(status -> pay(id)));
             if (bug == Bug.DUAL_WRITE) {
                 events.publish(id);
             }
