@@ -10,8 +10,12 @@ import java.nio.ByteBuffer;
 final class DiskContent extends Content {
     final DiskFile file;
 
-    DiskContent(SimFiles files, DiskFile file) {
+    /** The path by which the file was opened. */
+    final String path;
+
+    DiskContent(SimFiles files, DiskFile file, String path) {
         super(files);
+        this.path = path;
         this.file = file;
     }
 
@@ -44,6 +48,7 @@ final class DiskContent extends Content {
     int write(long at, ByteBuffer from) throws IOException {
         checkSize(at, from.remaining());
         int count = file.write(at, from);
+        files.changed("write", path);
         files.activities.written(file, at, from, count);
         return count;
     }
@@ -53,6 +58,7 @@ final class DiskContent extends Content {
         int start = from.position();
         long end = file.append(from);
         int count = from.position() - start;
+        files.changed("write", path);
         files.activities.written(file, end - count, from, count);
         position(end);
     }
@@ -61,6 +67,7 @@ final class DiskContent extends Content {
     void truncate(long size) throws IOException {
         checkSize(size, 0);
         file.truncate(size);
+        files.changed("truncate", path);
         files.activities.record(Activity.Kind.TRUNCATE, file, size, 0);
     }
 
@@ -74,6 +81,7 @@ final class DiskContent extends Content {
         } else {
             file.sync();
         }
+        files.changed("sync", path);
         files.activities.record(Activity.Kind.SYNC, file, 0, 0);
     }
 

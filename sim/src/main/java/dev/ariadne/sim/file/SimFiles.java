@@ -30,10 +30,12 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,7 @@ public final class SimFiles {
     private final Predicate<Path> readableOutside;
 
     final FileActivities activities;
+    private BiConsumer<String, String> onChange = (change, path) -> {};
     final FileLocks locks = new FileLocks();
     final Mappings mappings = new Mappings(this);
 
@@ -109,6 +112,15 @@ public final class SimFiles {
         tree = isRoot
                 ? disk.tree(workingDirectory)
                 : disk.tree(workingDirectory).asOwner();
+    }
+
+    /** Passes the kind and the path of each change to a listener, whether or not the run is traced. */
+    public void onChange(BiConsumer<String, String> listener) {
+        onChange = listener;
+    }
+
+    void changed(String change, String path) {
+        onChange.accept(change, path);
     }
 
     /** Records the file operations from now on. */
@@ -273,22 +285,25 @@ public final class SimFiles {
 
     void createDirectory(String path, int permissions) throws IOException {
         tree.createDirectory(path, permissions);
+        changed("mkdir", path);
         activities.record(Activity.Kind.CREATE, path);
     }
 
     void delete(String path) throws IOException {
         tree.delete(path);
+        changed("delete", path);
         activities.record(Activity.Kind.DELETE, path);
     }
 
     void rename(String from, String to) throws IOException {
         tree.rename(from, to);
+        changed("rename", from);
         activities.renamed(from, to);
     }
 
     DiskContent openOnDisk(String path, int permissions, Opening... how) throws IOException {
         if (!activities.isOn()) {
-            return new DiskContent(this, tree.open(path, permissions, how));
+            return opened(tree.open(path, permissions, how), path, how);
         }
         Kind existing = tree.peek(path);
         List<Opening> options = List.of(how);
@@ -300,7 +315,14 @@ public final class SimFiles {
         if (existing != null && options.contains(Opening.TRUNCATE)) {
             activities.record(Activity.Kind.TRUNCATE, file, 0, 0);
         }
-        return new DiskContent(this, file);
+        return opened(file, path, how);
+    }
+
+    private DiskContent opened(DiskFile file, String path, Opening... how) {
+        if (Arrays.stream(how).anyMatch(option -> option == Opening.CREATE || option == Opening.TRUNCATE)) {
+            changed("open", path);
+        }
+        return new DiskContent(this, file, path);
     }
 
     Path absolute(String path) {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.primitives.Longs;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.check.Checks;
@@ -10,6 +11,7 @@ import dev.ariadne.sim.check.Innermost;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.disk.DiskTiming;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.ProgramFiles;
@@ -98,6 +100,7 @@ public final class Sim {
     private DiskModel diskModel;
     private boolean running;
     private boolean healed;
+    private int startups;
 
     private Sim(Branch branch, Budget budget, Trace trace) {
         this.branch = branch;
@@ -182,7 +185,12 @@ public final class Sim {
      * @param name the machine's host name
      */
     public Machine server(String name, Class<?> mainClass, String... arguments) {
-        return workload.server(machine(name), mainClass, List.of(arguments));
+        return server(name, JavaProgram.of(mainClass), arguments);
+    }
+
+    /** Adds a {@linkplain #server(String, Class, String...) server} that runs a jar or another program with its own class path. */
+    public Machine server(String name, JavaProgram program, String... arguments) {
+        return workload.server(machine(name), program, List.of(arguments));
     }
 
     /** Adds {@linkplain #server servers} with the same arguments. Their host names are {@code name} followed by 1, 2 and so on. */
@@ -192,7 +200,17 @@ public final class Sim {
 
     /** Adds {@linkplain #server servers} with arguments that depend on the node. */
     public Cluster cluster(String name, int size, Class<?> mainClass, Function<Cluster.Node, List<String>> arguments) {
-        return workload.cluster(name, size, mainClass, arguments);
+        return cluster(name, size, JavaProgram.of(mainClass), arguments);
+    }
+
+    /** Adds servers that run a jar or another program with the same arguments. */
+    public Cluster cluster(String name, int size, JavaProgram program, String... arguments) {
+        return cluster(name, size, program, node -> List.of(arguments));
+    }
+
+    /** Adds servers that run a jar or another program, with arguments that depend on the node. */
+    public Cluster cluster(String name, int size, JavaProgram program, Function<Cluster.Node, List<String>> arguments) {
+        return workload.cluster(name, size, program, arguments);
     }
 
     /**
@@ -462,6 +480,7 @@ public final class Sim {
         schedule.restart();
         FaultWindow window =
                 new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
+        window.addRollouts();
         if (!begun) {
             window.replay(given.faults());
         }
@@ -469,6 +488,32 @@ public final class Sim {
         window.aimWith(fault -> branch.aims().aim(fault, aims));
         window.generateFrom(branch.generatesFrom(), clientsAreActive);
         return window;
+    }
+
+    FaultWindow openStartupWindow(Faults faults, List<Machine> clients) {
+        FaultWindow window =
+                new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
+        if (!begun) {
+            window.replay(given.faults());
+        }
+        window.generateAtStepsFrom(branch.generatesFrom());
+        return window;
+    }
+
+    void closeStartupWindow(FaultWindow window) {
+        begun = false;
+        world.trace().record(world.now(), "heal", 0, 0, 0, "the faults of the startup end");
+        window.close();
+    }
+
+    /** Starts the clients no earlier than the plan's run did, so that removing a startup fault does not shift them relative to the later faults. */
+    void awaitPlannedEndOfStartup() {
+        String knob = "startup" + ++startups + ".end";
+        Long planned = Longs.tryParse(given.knobs().getOrDefault(knob, ""));
+        if (planned != null && planned > world.now()) {
+            runFor(Duration.ofNanos(planned - world.now()));
+        }
+        saveKnob(knob, Long.toString(world.now()));
     }
 
     void closeWindow(FaultWindow window) {

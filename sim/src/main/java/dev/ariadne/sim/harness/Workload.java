@@ -2,6 +2,7 @@ package dev.ariadne.sim.harness;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.FaultWindow;
@@ -29,6 +30,7 @@ final class Workload {
     private boolean clientsAreRunning;
     private boolean awaitsServers;
     private boolean requiresFaults;
+    private boolean hasServerExited;
     private long requests;
 
     Workload(Sim sim) {
@@ -40,19 +42,19 @@ final class Workload {
         timeout = time;
     }
 
-    Machine server(Machine machine, Class<?> mainClass, List<String> arguments) {
-        Services.installServer(machine, mainClass.getName(), arguments);
+    Machine server(Machine machine, JavaProgram program, List<String> arguments) {
+        Services.installServer(machine, program, arguments);
         unstartedServers.add(machine);
         return machine;
     }
 
-    Cluster cluster(String name, int size, Class<?> mainClass, Function<Cluster.Node, List<String>> arguments) {
+    Cluster cluster(String name, int size, JavaProgram program, Function<Cluster.Node, List<String>> arguments) {
         checkArgument(size >= 1, "The cluster %s needs at least one node, but its size is %s.", name, size);
         List<Machine> machines = new ArrayList<>();
         for (int index = 1; index <= size; index++) {
             machines.add(sim.machine(name + index));
         }
-        return new Cluster(machines).forEach(node -> server(node.machine(), mainClass, arguments.apply(node)));
+        return new Cluster(machines).forEach(node -> server(node.machine(), program, arguments.apply(node)));
     }
 
     /**
@@ -89,7 +91,11 @@ final class Workload {
     }
 
     void run(@Nullable Faults faults) {
-        awaitReady();
+        if (faults != null && FaultWindow.coversStartup(faults)) {
+            startUnderFaults(faults);
+        } else {
+            awaitReady();
+        }
         List<Machine> starting = unstartedClients.stream().map(Client::machine).toList();
         boolean hasClients = !starting.isEmpty();
         BooleanSupplier isActive = () -> !hasClients || !unfinished().isEmpty();
@@ -109,12 +115,36 @@ final class Workload {
         awaitReady();
     }
 
+    /** Injects faults until the servers are ready. They end early if a server exits, because a server that cannot start would only repeat that. */
+    private void startUnderFaults(Faults faults) {
+        startServers();
+        if (notReady().isEmpty()) {
+            return;
+        }
+        FaultWindow startup = sim.openStartupWindow(
+                faults, unstartedClients.stream().map(Client::machine).toList());
+        hasServerExited = false;
+        Waits.poll(sim, timeout, () -> notReady().isEmpty() || hasServerExited);
+        sim.closeStartupWindow(startup);
+        sim.added().forEach(Services::restartIfStopping);
+        awaitReady();
+        sim.awaitPlannedEndOfStartup();
+    }
+
     private void runUnderFaults(FaultWindow open, BooleanSupplier isActive) {
         requiresFaults = true;
-        Waits.poll(sim, Duration.ofNanos(open.endNanos() - sim.world().now()), () -> !isActive.getAsBoolean());
-        window = null;
+        Waits.poll(
+                sim,
+                Duration.ofNanos(open.endNanos() - sim.world().now()),
+                () -> !isActive.getAsBoolean() && !open.isRollingOut());
+        window = open.isRollingOut() ? open : null;
         sim.closeWindow(open);
         sim.added().forEach(Services::restartIfStopping);
+        while (open.isRollingOut()) {
+            awaitReady();
+            sim.runFor(Duration.ofMillis(10));
+        }
+        window = null;
     }
 
     void awaitReady() {
@@ -165,6 +195,7 @@ final class Workload {
     /** Must be called when a process has exited. */
     void exited(int id) {
         for (Machine machine : sim.added()) {
+            hasServerExited |= machine.id() == id && Services.hasFailed(machine);
             String reason = machine.id() == id ? Services.exited(machine, awaitsServers) : null;
             if (reason != null) {
                 sim.violated("Server exited", reason + Services.lastLogLines(machine));

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.hook.SecurityManagers;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The code that the first thread of a process runs. */
@@ -44,6 +45,43 @@ interface Body {
         @Override
         public void giveBack(ProgramSpace space) {
             space.program().giveBack(space);
+        }
+
+        @Override
+        public boolean isAlone() {
+            return true;
+        }
+
+        @Override
+        public boolean mustSucceed() {
+            return false;
+        }
+    }
+
+    /** A {@code main} method that has its own classes and settings. */
+    record Installed(
+            Main main, Installation installation, Map<String, String> properties, Map<String, String> environment)
+            implements Body {
+        @Override
+        public void run(ProgramSpace space) throws Throwable {
+            SecurityManagers.installFromProperty();
+            // Calling main.run would add a frame to the program's stack traces.
+            MainMethod.find(main.className(), space).invoke(main.arguments().toArray(String[]::new));
+        }
+
+        @Override
+        public List<String> command() {
+            return main.command();
+        }
+
+        @Override
+        public ProgramSpace takeSpace(ProgramSource program) {
+            return main.takeSpace(program);
+        }
+
+        @Override
+        public void giveBack(ProgramSpace space) {
+            main.giveBack(space);
         }
 
         @Override

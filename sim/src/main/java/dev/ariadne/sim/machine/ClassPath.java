@@ -3,18 +3,12 @@ package dev.ariadne.sim.machine;
 import com.google.common.base.Splitter;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +34,20 @@ final class ClassPath {
     /** Triggers the reading of the JVM's class path in advance, because a simulated thread cannot read it. */
     static void load() {}
 
-    /** Adds jars and directories of classes. */
+    /** Adds jars and directories of classes, and the files that their manifests name. */
     static void add(List<Path> files) {
-        files.forEach(file -> ENTRIES.addIfAbsent(file.toAbsolutePath()));
+        List<Path> given = files.stream().map(Path::toAbsolutePath).toList();
+        for (Path entry : Manifests.withReferences(given)) {
+            // The manifest entry "." must not hide the simulated files below the jar's directory from all machines.
+            if (given.contains(entry) || given.stream().noneMatch(jar -> jar.startsWith(entry))) {
+                ENTRIES.addIfAbsent(entry);
+            }
+        }
     }
 
     /** Adds the files that a launcher passed to its own class loaders instead of to the JVM. */
     static void addEntriesOf(ClassLoader loader) {
-        add(entriesOf(loader));
+        add(entriesOf(loader).stream().filter(entry -> !OF_JVM.contains(entry)).toList());
     }
 
     static boolean contains(Path path) {
@@ -60,11 +60,15 @@ final class ClassPath {
 
     /** Returns the value of {@code java.class.path} for a program whose classes come from the given loader. */
     static String property(ClassLoader loader) {
+        return visibleEntries(loader).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Returns the class path of a loader, without the jars of the launcher. */
+    static List<Path> visibleEntries(ClassLoader loader) {
         return entriesOf(loader).stream()
-                .map(Path::toString)
-                .filter(entry -> !LAUNCHER.matcher(entry).find())
+                .filter(entry -> !LAUNCHER.matcher(entry.toString()).find())
                 .distinct()
-                .collect(Collectors.joining(File.pathSeparator));
+                .toList();
     }
 
     /** Replaces the real locations in a line of output with names that are the same on every computer and under every build tool. */
@@ -89,12 +93,11 @@ final class ClassPath {
         if (loader instanceof ProgramSpace space) {
             return entriesOf(space.program().parent());
         }
-        List<Path> paths = new ArrayList<>(entriesOf(loader.getParent()));
+        List<Path> paths = new ArrayList<>(loader instanceof ProgramFiles ? List.of() : entriesOf(loader.getParent()));
         if (loader instanceof URLClassLoader urls) {
             for (URL url : urls.getURLs()) {
                 if (url.getProtocol().equals("file")) {
-                    String path = URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
-                    paths.add(Path.of(path).toAbsolutePath());
+                    paths.add(Manifests.pathOf(url));
                 }
             }
         } else if (loader == APPLICATION) {
@@ -127,28 +130,9 @@ final class ClassPath {
                 Path path = Path.of(entry).toAbsolutePath().normalize();
                 paths.add(path);
                 if (entry.endsWith(".jar")) {
-                    paths.addAll(namedBy(path));
+                    paths.addAll(Manifests.references(path));
                 }
             }
-        }
-        return paths;
-    }
-
-    /** Returns the class path in the manifest of a jar. Launchers use it when a class path is too long for a command line. */
-    private static List<Path> namedBy(Path jar) {
-        List<Path> paths = new ArrayList<>();
-        try (JarFile file = new JarFile(jar.toFile())) {
-            Manifest manifest = file.getManifest();
-            String names =
-                    manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            for (String name : Splitter.on(' ').omitEmptyStrings().split(names == null ? "" : names)) {
-                URI uri = jar.toUri().resolve(name);
-                if ("file".equals(uri.getScheme())) {
-                    paths.add(Path.of(uri));
-                }
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            return List.of(); // a file that is not a jar references no other entries
         }
         return paths;
     }

@@ -37,6 +37,11 @@ public final class Machine {
     private int loopsPerSecond;
     private @Nullable Body body;
 
+    /** The arguments with which the machine was added. A later program inherits them unless it has its own. */
+    private List<String> arguments = List.of();
+
+    private final Restart restart = new Restart(this);
+
     /** Null unless the test has declared this machine a server. */
     private @Nullable Server server;
 
@@ -148,6 +153,40 @@ public final class Machine {
     void install(Body program) {
         checkState(body == null, "machine %s has something to run already; stop it and start it again", name);
         body = program;
+        if (program instanceof Body.Main main) {
+            arguments = main.arguments();
+        }
+    }
+
+    void install(JavaProgram program, List<String> defaultArguments) {
+        Body.Installed installed = program.install(defaultArguments);
+        // A program from the test's own class path needs no wrapper, whose name would appear in its stack traces.
+        boolean isPlain = installed.installation().loader() == TestClasses.defaultOrigin()
+                && installed.properties().isEmpty()
+                && installed.environment().isEmpty();
+        install(isPlain ? installed.main() : installed);
+        arguments = defaultArguments;
+    }
+
+    /**
+     * Restarts the machine with another program. The machine keeps its name, address, disk, settings and readiness conditions. A running process
+     * gets SIGTERM, and is killed if it has not exited after 30 seconds. This call does not wait; {@code Sim.awaitReady} does.
+     */
+    public void restartWith(JavaProgram program) {
+        checkState(!(body instanceof Body.Code), "%s runs test code, so it cannot restart with a program.", name);
+        Body next = program.install(arguments);
+        ProcessControl.run(machines.world(), () -> {
+            heldIncarnation = -1;
+            replaceProgram(next);
+            restart.begin(0);
+        });
+    }
+
+    void replaceProgram(Body next) {
+        body = next;
+        if (server != null) {
+            server.isFirstStart = true;
+        }
     }
 
     // Servers.
@@ -188,7 +227,14 @@ public final class Machine {
      * exits with status 0. Everything that it wrote is then made durable.
      */
     public Machine setup(Class<?> mainClass, String... arguments) {
-        return setup(new Body.Main(mainClass.getName(), List.of(arguments)));
+        return Installation.separateLoader(mainClass) == null
+                ? setup(new Body.Main(mainClass.getName(), List.of(arguments)))
+                : setup(JavaProgram.of(mainClass), arguments);
+    }
+
+    /** Runs a jar or another program once before the server first starts; see {@link #setup(Class, String...)}. */
+    public Machine setup(JavaProgram program, String... arguments) {
+        return setup(program.install(List.of(arguments)));
     }
 
     /** Runs test code once on this machine before the server first starts; see {@link #setup(Class, String...)}. */
@@ -395,6 +441,25 @@ public final class Machine {
         if (server != null && !server.setup.isEmpty()) {
             return server.setup.element();
         }
+        return program();
+    }
+
+    Restart restart() {
+        return restart;
+    }
+
+    List<String> arguments() {
+        return arguments;
+    }
+
+    /** Reports a change to a file or a request, which ends at the given time. The path of a request is empty. */
+    void stepped(String kind, String path, long nanos) {
+        if (server != null) {
+            server.stepped(kind, path, nanos);
+        }
+    }
+
+    Body program() {
         Body runs = body;
         checkState(runs != null, "machine %s has nothing to run", name);
         return runs;
@@ -428,10 +493,16 @@ public final class Machine {
     }
 
     Map<String, String> environment() {
-        return environment;
+        return body() instanceof Body.Installed installed ? merged(environment, installed.environment()) : environment;
     }
 
     Map<String, String> properties() {
-        return properties;
+        return body() instanceof Body.Installed installed ? merged(properties, installed.properties()) : properties;
+    }
+
+    private static Map<String, String> merged(Map<String, String> defaults, Map<String, String> overrides) {
+        Map<String, String> all = new TreeMap<>(defaults);
+        all.putAll(overrides);
+        return all;
     }
 }

@@ -64,11 +64,14 @@ final class MachineFiles extends FileCalls {
                 new ThreadDiskAccess(host),
                 workingDirectory,
                 host.draws("file.names"),
-                ClassPath::contains,
+                machine.body() instanceof Body.Installed installed
+                        ? installed.installation().files().or(ClassPath::contains)
+                        : ClassPath::contains,
                 new ThreadServices(host),
                 system,
                 false);
         files.recordTo(log);
+        files.onChange((change, path) -> machine.stepped(change, path, host.worldNow()));
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         for (StandardStream stream : streams) {

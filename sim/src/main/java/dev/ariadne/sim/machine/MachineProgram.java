@@ -17,13 +17,15 @@ final class MachineProgram implements Program {
 
     private final Machine machine;
     private final ProgramSource source;
+    private final boolean interleavesFields;
 
     /** The value of the local monotonic clock at the start of the run. The first boot sets it. */
     private long clockOrigin = Long.MIN_VALUE;
 
     private @Nullable MachineProcess last;
 
-    MachineProgram(Machine machine, ProgramSource source) {
+    MachineProgram(Machine machine, ProgramSource source, boolean interleavesFields) {
+        this.interleavesFields = interleavesFields;
         this.machine = machine;
         this.source = source;
     }
@@ -50,7 +52,9 @@ final class MachineProgram implements Program {
     }
 
     ProgramSource source() {
-        return source;
+        return machine.body() instanceof Body.Installed installed
+                ? Machines.source(installed.installation().loader(), interleavesFields)
+                : source;
     }
 
     /** Converts a time of the local monotonic clock to wall clock time, in nanoseconds since the epoch. */

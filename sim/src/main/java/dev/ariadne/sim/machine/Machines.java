@@ -86,9 +86,14 @@ public final class Machines {
         names.add(id, name);
         world.trace().name(id, name);
         Machine machine = new Machine(this, id, name);
-        MachineProgram program = new MachineProgram(machine, source(classes, interleavesFields));
+        MachineProgram program = new MachineProgram(machine, source(classes, interleavesFields), interleavesFields);
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
+        network.onRequest(sender -> {
+            if (sender == id) {
+                machine.stepped("request", "", world.now());
+            }
+        });
         return machine;
     }
 

@@ -1,10 +1,14 @@
 package dev.ariadne.sim.machine;
 
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Enumeration;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Loads programs only from their own jars and directories, so that they can use different library versions from the simulator or the test. */
 public final class ProgramFiles extends URLClassLoader {
@@ -14,8 +18,20 @@ public final class ProgramFiles extends URLClassLoader {
 
     /** @param files jars and class directories, in search order */
     public ProgramFiles(List<Path> files) {
-        super(files.stream().map(ProgramFiles::url).toArray(URL[]::new), new Shared());
+        this(files, new Shared());
+    }
+
+    private ProgramFiles(List<Path> files, Shared parent) {
+        super(files.stream().map(ProgramFiles::url).toArray(URL[]::new), parent);
         ClassPath.add(files);
+    }
+
+    /** Returns a loader that finds Ariadne and the test libraries only if the given files contain them. */
+    static ProgramFiles isolated(List<Path> files) {
+        Shared parent = new Shared();
+        ProgramFiles loader = new ProgramFiles(files, parent);
+        parent.isNeeded = file -> loader.findResource(file) != null;
+        return loader;
     }
 
     private static URL url(Path file) {
@@ -26,22 +42,42 @@ public final class ProgramFiles extends URLClassLoader {
         }
     }
 
-    /** A parent loader that finds only the classes that machines share with the simulator. */
+    /**
+     * A parent loader that finds only the classes that machines share with the simulator. Its own parent is the system class loader, because
+     * {@code ServiceLoader} finds the services of some JDK modules, such as the compiler, by following the chain of parents.
+     */
     private static final class Shared extends ClassLoader {
         static {
             registerAsParallelCapable();
         }
 
+        /** Selects the shared class files outside the JDK that the program can load. */
+        volatile Predicate<String> isNeeded = file -> true;
+
         Shared() {
-            super(getPlatformClassLoader());
+            super(getSystemClassLoader());
         }
 
         @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            if (ProgramSource.isShared(name)) {
-                return ProgramFiles.class.getClassLoader().loadClass(name);
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            try {
+                return getPlatformClassLoader().loadClass(name);
+            } catch (ClassNotFoundException e) {
+                if (ProgramSource.isShared(name) && isNeeded.test(name.replace('.', '/') + ".class")) {
+                    return ProgramFiles.class.getClassLoader().loadClass(name);
+                }
+                throw e;
             }
-            throw new ClassNotFoundException(name);
+        }
+
+        @Override
+        public @Nullable URL getResource(String name) {
+            return getPlatformClassLoader().getResource(name);
+        }
+
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            return getPlatformClassLoader().getResources(name);
         }
     }
 }

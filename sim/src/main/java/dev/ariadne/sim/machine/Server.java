@@ -23,6 +23,15 @@ final class Server {
 
     boolean mustStayUp;
 
+    /** Whether the current program has never been ready. */
+    boolean isFirstStart = true;
+
+    /** Receives the steps of a first start, while faults may hit it. */
+    Services.@Nullable StepListener stepListener;
+
+    /** Whether faults may have hit the first start, in which case one failed start does not fail the run. */
+    boolean mayRetryFirstStart;
+
     private boolean hasBeenReady;
     private int failedStarts;
 
@@ -39,7 +48,9 @@ final class Server {
         if (!(machine.process().booted() instanceof MachineProcess process)) {
             return "its process is not running";
         }
-        if (process.wasAskedToStop() || process.exitStatus().isPresent()) {
+        if (process.wasAskedToStop()
+                || machine.restart().isPending()
+                || process.exitStatus().isPresent()) {
             return "its process is shutting down";
         }
         List<String> missing = (conditions.isEmpty() ? byDefault : conditions)
@@ -52,6 +63,7 @@ final class Server {
             return String.join(", and ", missing);
         }
         hasBeenReady = true;
+        isFirstStart = false;
         failedStarts = 0;
         return null;
     }
@@ -70,7 +82,7 @@ final class Server {
             return null;
         } else if (!setup.isEmpty()) {
             return setupEnded(status, exit);
-        } else if (isAwaited && !hasBeenReady) {
+        } else if (isAwaited && !hasBeenReady && !mayRetryFirstStart) {
             return machine.name() + " " + exit + " before it was ready.";
         } else if (mustStayUp) {
             return machine.name() + " must stay up, but " + exit + ".";
@@ -81,6 +93,17 @@ final class Server {
                 .warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
         startLater(RESTART_NANOS);
         return null;
+    }
+
+    void stepped(String kind, String path, long nanos) {
+        if (stepListener != null
+                && isFirstStart
+                && setup.isEmpty()
+                && !machine.restart().isPending()) {
+            // Long numbers are usually random or depend on the time, so they would differ in a shrunk run.
+            String file = path.replaceAll("\\d{6,}", "*").replaceAll("[^!-~]", "?");
+            stepListener.stepped(machine.incarnation(), path.isEmpty() ? kind : kind + ":" + file, nanos);
+        }
     }
 
     private @Nullable String setupEnded(int status, String exit) {

@@ -23,6 +23,38 @@ public final class Services {
         machine.asServer();
     }
 
+    /** Makes a machine a server for the given program, without starting it. */
+    public static void installServer(Machine machine, JavaProgram program, List<String> arguments) {
+        machine.install(program, List.copyOf(arguments));
+        machine.asServer();
+    }
+
+    /** Receives the file changes and the requests of a server that starts a program for the first time. */
+    public interface StepListener {
+        /** @param nanos the time at which the step ends */
+        void stepped(int incarnation, String step, long nanos);
+    }
+
+    /** Sets or removes the listener of a server. Has no effect on other machines. */
+    public static void onStartupStep(Machine machine, @Nullable StepListener listener) {
+        Server server = machine.server();
+        if (server != null) {
+            server.stepListener = listener;
+            server.mayRetryFirstStart |= listener != null;
+        }
+    }
+
+    /** Returns whether a server's own program has exited without a request to stop. Call it before {@link #exited}. */
+    public static boolean hasFailed(Machine machine) {
+        Server server = machine.server();
+        MachineProcess process = machine.machines().lastProcess(machine.id());
+        return server != null && server.setup.isEmpty() && process != null && !process.wasAskedToStop();
+    }
+
+    public static boolean isServer(Machine machine) {
+        return machine.server() != null;
+    }
+
     /** Makes a machine a client, without starting it. The client runs a task that wraps the given test code. */
     public static void installClient(Machine machine, Task task, Object testCode) {
         machine.install(Body.Code.of(task, testCode));
@@ -54,6 +86,10 @@ public final class Services {
      * @return the reason to fail the run, or null
      */
     public static @Nullable String exited(Machine machine, boolean isAwaited) {
+        if (machine.restart().isPending()) {
+            machine.restart().exited();
+            return null;
+        }
         Server server = machine.server();
         MachineProcess process = machine.machines().lastProcess(machine.id());
         return server == null || process == null ? null : server.exited(process, isAwaited);
@@ -63,6 +99,7 @@ public final class Services {
     public static void restartIfStopping(Machine machine) {
         if (machine.process().booted() instanceof MachineProcess process
                 && process.wasAskedToStop()
+                && !machine.restart().isPending()
                 && !machine.isHeldDown()) {
             machine.kill();
             machine.start();

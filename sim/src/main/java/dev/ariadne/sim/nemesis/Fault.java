@@ -350,6 +350,34 @@ public sealed interface Fault {
         }
     }
 
+    /**
+     * One restart of a rolling upgrade or rollback. It waits until the servers are ready.
+     *
+     * @param rollout the number of the rolling upgrade in the run, counted from 1
+     * @param program the name of the program, which only reports use
+     * @param gapNanos the minimum time between the down time and the next restart
+     */
+    record Deploy(int rollout, int node, String program, boolean isBack, long downNanos, long gapNanos)
+            implements Fault {
+        public Deploy {
+            checkArgument(rollout >= 1, "rollout must be at least 1, but is %s", rollout);
+            checkNode(node);
+            Plan.checkWord(program);
+            checkNanos(downNanos);
+            checkNanos(gapNanos);
+        }
+    }
+
+    /** Injects another fault when a starting server's process first completes a step, such as {@code sync:/data/schema}, for the nth time. */
+    record AtStep(int node, String step, long nth, Fault fault) implements Fault {
+        public AtStep {
+            checkSite(node, step, nth);
+            checkArgument(
+                    !Switches.isSwitch(fault) && !(fault instanceof AtStep) && !(fault instanceof Deploy),
+                    "at-step cannot inject a hold, wake-up, at-step or deploy line");
+        }
+    }
+
     /** One direction between two nodes. */
     record Direction(int from, int to) {
         public Direction {

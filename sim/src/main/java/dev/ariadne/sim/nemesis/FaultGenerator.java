@@ -29,6 +29,8 @@ final class FaultGenerator {
             FaultKind.BIT_ROT,
             FaultKind.MISDIRECTION);
 
+    private static final long STARTUP_DOWN_MAX_NANOS = 1_000_000_000;
+
     private final Faults faults;
     private final FaultScope scope;
 
@@ -36,7 +38,7 @@ final class FaultGenerator {
         this.faults = faults;
         this.scope = scope;
         checkArgument(
-                !faults.names().isEmpty(),
+                !faults.names().isEmpty() || (!faults.rollouts().isEmpty() && !faults.coversStartup()),
                 "Faults.of has no fault kinds. Name some, or call sim.run() without faults.");
         checkArgument(
                 !scope.victims().isEmpty(),
@@ -86,6 +88,27 @@ final class FaultGenerator {
                 crashes(victims, Crash.PROCESS_KILL, at, 2 * nanos / victims.size(), nanos / victims.size());
             case PARTITION_SHAPE -> fromMix(kind, scope.servers(), at, nanos, draws);
             default -> fromMix(kind, victims, at, nanos, draws);
+        };
+    }
+
+    /** Returns a fault for a server that is starting. Crashes are preferred, because they leave a migration half done. */
+    Fault duringStartup(int node, Draws draws) {
+        List<String> crashes = faults.kinds().stream()
+                .filter(ENDS_PROCESS::contains)
+                .map(FaultKind::name)
+                .toList();
+        List<String> names = crashes.isEmpty() || draws.nextInt(4) == 0 ? faults.names() : crashes;
+        String name = names.get(draws.nextInt(names.size()));
+        long down = 1 + draws.nextLong(Math.min(faults.outageMaxNanos(), STARTUP_DOWN_MAX_NANOS));
+        return switch (name) {
+            case "CRASH", "CRASH_IN_CALL", "CRASH_IN_RECOVERY" -> new Fault.Crash(node, FaultMix.crash(draws), down);
+            case "POWER_LOSS" -> new Fault.Crash(node, Crash.POWER_FAILURE, down);
+            case "ROLLING_RESTART" -> new Fault.Crash(node, Crash.PROCESS_KILL, down);
+            default -> {
+                FaultScope one = new FaultScope(scope.servers(), scope.clients(), List.of(node), scope.exposed());
+                yield FaultCounts.principal(name, new FaultGenerator(faults, one).generate(name, 0, draws))
+                        .fault();
+            }
         };
     }
 

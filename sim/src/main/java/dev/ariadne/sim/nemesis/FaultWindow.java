@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
@@ -55,6 +56,10 @@ public final class FaultWindow {
 
     private BooleanSupplier isActive = () -> false;
     private Function<Fault, Optional<Fault>> aim = fault -> Optional.empty();
+    private final List<Machine> machines;
+    private @Nullable StartupFaults startup;
+    private @Nullable Rollouts rollouts;
+    private long generatesFrom = Long.MAX_VALUE;
     private boolean isOpen = true;
     private int generated;
     private long requestInterval;
@@ -80,6 +85,7 @@ public final class FaultWindow {
         this.nemesis = nemesis;
         this.faults = faults;
         this.onBegin = onBegin;
+        this.machines = List.copyOf(machines);
         scope = scope(supervisor, faults, clients);
         generator = new FaultGenerator(faults, scope);
         nemesis.diskCalls().open(world.now(), generator.crashable());
@@ -90,6 +96,52 @@ public final class FaultWindow {
         if (!faults.roles().isEmpty()) {
             nemesis.resolveWith(this::holderOf);
         }
+        if (faults.coversStartup()) {
+            nemesis.counts().request(StartupFaults.KIND);
+            startup = new StartupFaults(world, generator, world.draws("faults.startup", world.now()));
+            for (Machine machine : machines) {
+                Services.onStartupStep(
+                        machine, (incarnation, step, nanos) -> stepped(machine.id(), incarnation, step, nanos));
+            }
+        }
+    }
+
+    /** Returns whether the test has called {@link Faults#duringStartup}. */
+    public static boolean coversStartup(Faults faults) {
+        return faults.coversStartup();
+    }
+
+    private void stepped(int node, int incarnation, String step, long nanos) {
+        if (startup != null) {
+            startup.after(node, incarnation, step, world.now() >= generatesFrom)
+                    .ifPresent(line -> world.schedule(nanos, () -> {
+                        if (isOpen) {
+                            onBegin.accept(line);
+                            nemesis.schedule(StartupFaults.KIND, new TimedFault(nanos, line.fault()));
+                        }
+                    }));
+        }
+    }
+
+    /** Makes this window run the rolling upgrades, if the test has requested any. Call it before {@link #replay}. */
+    public void addRollouts() {
+        if (!faults.rollouts().isEmpty()) {
+            rollouts = new Rollouts(world, nemesis, faults, onBegin, node -> {
+                if (startup != null) {
+                    startup.deployed(node);
+                }
+            });
+        }
+    }
+
+    /** Returns whether a rolling upgrade is unfinished. It continues after the window has closed. */
+    public boolean isRollingOut() {
+        return rollouts != null && !rollouts.isFinished();
+    }
+
+    /** Generates faults only at the steps of starting servers, from the given time on. */
+    public void generateAtStepsFrom(long time) {
+        generatesFrom = time;
     }
 
     private static FaultScope scope(Supervisor supervisor, Faults faults, List<Machine> clientMachines) {
@@ -128,6 +180,10 @@ public final class FaultWindow {
 
     /** Begins to {@linkplain #generateWhile generate} faults at the given time, or now if that time has passed. */
     public void generateFrom(long time, BooleanSupplier clientsAreActive) {
+        generatesFrom = time;
+        if (rollouts != null) {
+            rollouts.start(time, () -> !isOpen || !clientsAreActive.getAsBoolean());
+        }
         if (time <= world.now()) {
             generateWhile(clientsAreActive);
         } else if (time <= endNanos) {
@@ -137,7 +193,10 @@ public final class FaultWindow {
 
     /** Generates faults from the seed for as long as the condition holds. */
     public void generateWhile(BooleanSupplier clientsAreActive) {
-        isActive = clientsAreActive;
+        if (faults.names().isEmpty()) {
+            return;
+        }
+        isActive = () -> clientsAreActive.getAsBoolean() || isRollingOut();
         rotation.addAll(faults.names());
         for (int i = rotation.size() - 1; i > 0; i--) {
             Collections.swap(rotation, i, draws.nextInt(i + 1));
@@ -158,11 +217,27 @@ public final class FaultWindow {
 
     /** Injects the faults of a plan that have not begun yet, instead of generating any. */
     public void replay(List<TimedFault> planned) {
-        planned.stream().filter(timed -> timed.at() >= world.now()).forEach(timed -> inject(null, timed));
+        for (TimedFault timed : planned) {
+            if (timed.fault() instanceof Fault.Deploy deploy
+                    && !faults.rollouts().isEmpty()) {
+                if (rollouts != null) {
+                    rollouts.replay(timed, deploy);
+                }
+            } else if (timed.at() >= world.now()) {
+                if (!(timed.fault() instanceof Fault.AtStep)) {
+                    inject(null, timed);
+                } else if (startup != null) {
+                    startup.replay(timed);
+                }
+            }
+        }
     }
 
     /** Must be called when a client sends a request. */
     public void requestSent() {
+        if (rollouts != null) {
+            rollouts.requestSent();
+        }
         if (--requestsUntilFault == 0) {
             generate(world.now() + 1 + draws.nextLong(10_000L << draws.nextInt(DELAY_OCTAVES)));
             requestInterval *= 2;
@@ -202,6 +277,7 @@ public final class FaultWindow {
     /** Ends all faults, and restarts the servers that are down. */
     public void close() {
         isOpen = false;
+        machines.forEach(machine -> Services.onStartupStep(machine, null));
         nemesis.endFaults(scope.servers(), scope.clients());
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,11 @@ public final class Faults {
     private @Nullable Duration outageMax;
     private @Nullable Duration interval;
     private boolean isSwarm;
+    private boolean coversStartup;
+    private List<Rollout> rollouts = new ArrayList<>();
+
+    /** A rolling upgrade that the test has requested. */
+    record Rollout(List<Machine> servers, Function<Machine, JavaProgram> next, boolean rollsBack) {}
 
     /**
      * A fault that is not built in. Its two actions receive the machine, and a callback that reports the fault's effect.
@@ -72,6 +79,42 @@ public final class Faults {
     /** Gives each seed a random subset of the kinds. With many kinds, this finds bugs that appear only if no other fault interferes. */
     public Faults swarm() {
         return with(copy -> copy.isSwarm = true);
+    }
+
+    /**
+     * Also injects the faults while a server starts a program for the first time: in its first start, after {@link Machine#restartWith}, and in a
+     * rolling upgrade. The server's own file changes and requests trigger these faults. Do not wait for the server before {@code Sim.run}.
+     */
+    public Faults duringStartup() {
+        return with(copy -> copy.coversStartup = true);
+    }
+
+    /**
+     * Restarts the servers with another program, one at a time. The seed chooses the order and the timing, and each restart waits until all the
+     * servers are ready. The upgrade is complete when {@code Sim.run} returns. Several rollouts run in the order in which they were added.
+     */
+    public Faults rollingUpgrade(List<Machine> servers, JavaProgram next) {
+        return rollingUpgrade(servers, server -> next);
+    }
+
+    /** Adds a {@linkplain #rollingUpgrade(List, JavaProgram) rolling upgrade} to a program that depends on the server. */
+    public Faults rollingUpgrade(List<Machine> servers, Function<Machine, JavaProgram> next) {
+        return plus(new Rollout(List.copyOf(servers), next, false));
+    }
+
+    /** {@linkplain #rollingUpgrade(List, JavaProgram) Upgrades} a random number of the servers, and then restores their previous programs. */
+    public Faults rollingUpgradeAndRollback(List<Machine> servers, JavaProgram next) {
+        return rollingUpgradeAndRollback(servers, server -> next);
+    }
+
+    /** Adds an {@linkplain #rollingUpgradeAndRollback(List, JavaProgram) upgrade and rollback} with a program that depends on the server. */
+    public Faults rollingUpgradeAndRollback(List<Machine> servers, Function<Machine, JavaProgram> next) {
+        return plus(new Rollout(List.copyOf(servers), next, true));
+    }
+
+    private Faults plus(Rollout rollout) {
+        checkArgument(!rollout.servers().isEmpty(), "A rolling upgrade needs at least one server.");
+        return with(copy -> copy.rollouts.add(rollout));
     }
 
     /** Aims the faults at the given machines instead of all servers. A client can be paused, slowed or disconnected, but not crashed. */
@@ -140,6 +183,8 @@ public final class Faults {
         copy.outageMax = outageMax;
         copy.interval = interval;
         copy.isSwarm = isSwarm;
+        copy.coversStartup = coversStartup;
+        copy.rollouts = new ArrayList<>(rollouts);
         change.accept(copy);
         return copy;
     }
@@ -187,6 +232,14 @@ public final class Faults {
     @Nullable
     Duration interval() {
         return interval;
+    }
+
+    boolean coversStartup() {
+        return coversStartup;
+    }
+
+    List<Rollout> rollouts() {
+        return rollouts;
     }
 
     boolean isSwarm() {

@@ -40,6 +40,7 @@ public final class Nemesis {
     private final List<FaultCase> cases = new ArrayList<>();
     private @Nullable FaultAtlas atlas;
     private @Nullable Schedule schedule;
+    private int rollouts;
 
     /** @param usual the quality of all links while no network fault is active */
     public Nemesis(World world, Supervisor supervisor, SimNetwork network, LinkQuality usual) {
@@ -126,20 +127,20 @@ public final class Nemesis {
             }
             return;
         }
-        FaultCase it = new FaultCase(timed.fault());
+        FaultCase it = new FaultCase(timed.fault() instanceof Fault.AtStep step ? step.fault() : timed.fault());
         cases.add(it);
         if (kind != null) {
             counts.add(kind, it);
         }
         boolean declared = ofDisks.declare(timed.at(), it) || ofProcesses.declare(timed.at(), it);
-        agenda.at(timed.at(), () -> begin(it, declared));
+        agenda.at(timed.at(), () -> begin(it, timed.fault(), declared));
     }
 
-    private void begin(FaultCase it, boolean declared) {
+    private void begin(FaultCase it, Fault line, boolean declared) {
         FaultAtlas permits = atlas;
         boolean spared = permits != null && !permits.permits(it.fault);
         String kind = spared ? "spared" : "nemesis";
-        world.trace().record(world.now(), kind, 0, 0, 0, FaultText.write(it.fault));
+        world.trace().record(world.now(), kind, 0, 0, 0, FaultText.write(line));
         if (spared) {
             it.spare();
             return;
@@ -152,8 +153,23 @@ public final class Nemesis {
                 && !ofDisks.begin(it)
                 && !ofProcesses.begin(it)
                 && !custom.begin(it)) {
-            throw new AssertionError(it.fault);
+            throw new IllegalArgumentException("The plan has the line '" + FaultText.write(line)
+                    + "', but the test requests no such rolling upgrade.");
         }
+    }
+
+    /** Traces and counts a fault that the caller injects. */
+    void record(String kind, Fault fault) {
+        FaultCase it = new FaultCase(fault);
+        it.begin();
+        it.feel(true);
+        cases.add(it);
+        counts.add(kind, it);
+        world.trace().record(world.now(), "nemesis", 0, 0, 0, FaultText.write(fault));
+    }
+
+    int nextRolloutNumber() {
+        return ++rollouts;
     }
 
     private void arm(FaultCase it, Fault.AtSite aimed) {

@@ -105,6 +105,33 @@ final class ProcessForms {
                     f -> new FaultFields().put("node", f.node()).put("by", f.nanos()),
                     in -> new Fault.SetClock(in.number("node"), in.nanos("by"))),
             new Form<>(
+                    "deploy",
+                    Fault.Deploy.class,
+                    f -> new FaultFields()
+                            .put("rollout", f.rollout())
+                            .put("node", f.node())
+                            .put("program", f.program())
+                            .put("back", f.isBack())
+                            .put("down", f.downNanos())
+                            .put("gap", f.gapNanos()),
+                    in -> new Fault.Deploy(
+                            in.number("rollout"),
+                            in.number("node"),
+                            in.word("program"),
+                            in.flag("back"),
+                            in.nanos("down"),
+                            in.nanos("gap"))),
+            new Form<>(
+                    "at-step",
+                    Fault.AtStep.class,
+                    f -> new FaultFields()
+                            .put("node", f.node())
+                            .put("step", f.step())
+                            .put("nth", f.nth())
+                            .last(FaultText.write(f.fault())),
+                    in -> new Fault.AtStep(
+                            in.number("node"), in.word("step"), in.nanos("nth"), FaultText.read(in.last()))),
+            new Form<>(
                     "custom",
                     Fault.Custom.class,
                     f -> new FaultFields()

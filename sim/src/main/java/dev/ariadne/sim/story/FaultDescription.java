@@ -74,6 +74,10 @@ public final class FaultDescription {
     private @Nullable String ofSite(Fault fault) {
         if (fault instanceof Fault.AtSite f) {
             return "when " + name(f.node()) + " reaches " + site(f.site(), f.nth()) + ": " + of(f.fault(), names);
+        } else if (fault instanceof Fault.AtStep f) {
+            return "during the startup of " + name(f.node()) + ", after "
+                    + f.step().replaceFirst(":", " ") + (f.nth() == 1 ? "" : " (number " + f.nth() + ")") + ": "
+                    + of(f.fault(), names);
         } else if (fault instanceof Fault.Hold f) {
             String stop = f.nanos() == 0 ? " is preempted" : " is held" + lasting(f.nanos());
             return "a thread of " + name(f.node()) + stop + " at " + site(f.site(), f.nth());
@@ -112,6 +116,9 @@ public final class FaultDescription {
             return "start of " + name(f.node()) + ", if it is down";
         } else if (fault instanceof Fault.RollingRestart f) {
             return "rolling restart, with each node down" + lasting(f.downNanos());
+        } else if (fault instanceof Fault.Deploy f) {
+            return (f.isBack() ? "rollback of " : "upgrade of ") + name(f.node()) + " to " + f.program()
+                    + restart(f.downNanos());
         } else if (fault instanceof Fault.Custom f) {
             return f.name() + " on " + name(f.node()) + lasting(f.nanos());
         } else if (fault instanceof Fault.Pause f) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -107,17 +108,16 @@ final class RunData {
 
     /** Returns the beginning, the end, the lanes and the entry of each fault. A fault that lists no lanes affects all lanes. */
     private List<Object> faults() {
-        long healed = chronicle.events().stream()
+        TreeSet<Long> heals = new TreeSet<>(List.of(Long.MAX_VALUE));
+        chronicle.events().stream()
                 .filter(event -> event.kind().equals("heal"))
-                .mapToLong(Event::time)
-                .findFirst()
-                .orElse(Long.MAX_VALUE);
+                .forEach(event -> heals.add(event.time()));
         List<Object> spans = new ArrayList<>();
         for (Event event : chronicle.events()) {
             if (event.kind().equals("nemesis")) {
                 Matcher lasts = LASTS.matcher(event.text());
                 long end = event.time() + (lasts.find() ? Long.parseLong(lasts.group(1)) : 0);
-                end = event.time() <= healed ? Math.min(end, healed) : end;
+                end = Math.min(end, Objects.requireNonNull(heals.ceiling(event.time())));
                 spans.add(List.of(event.time(), Math.max(event.time(), end), lanesOf(event), index(event.number())));
             }
         }

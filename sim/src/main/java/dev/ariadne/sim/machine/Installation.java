@@ -1,0 +1,103 @@
+package dev.ariadne.sim.machine;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The classes and files of a {@link JavaProgram}.
+ *
+ * @param name the name in plans and reports
+ * @param files selects the real files that the program may read in addition to its class path
+ */
+record Installation(String name, String mainClass, ClassLoader loader, Predicate<Path> files) {
+    /** Matches the test output of Maven, Gradle, sbt and IDEs, and the jars of common test libraries. */
+    private static final Pattern FOR_TESTS = Pattern.compile("/test-classes$"
+            + "|/(classes/\\w+|resources|bin)/(test|testFixtures|\\w+Test)$|/out/test/[^/]+$"
+            + "|/(junit|opentest4j|apiguardian|assertj|mockito|hamcrest|jqwik|awaitility|testcontainers|ariadne-sim"
+            + "|spring-test|spring-boot-test)[^/]*\\.jar$|-tests\\.jar$");
+
+    static Installation ofJar(Path given) {
+        Path jar = existing(given);
+        Manifest manifest;
+        try (JarFile file = new JarFile(jar.toFile())) {
+            manifest = file.getManifest();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    given + " is not a jar. For a directory of classes, use JavaProgram.classPath.", e);
+        }
+        String main = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
+        checkArgument(
+                main != null && !main.isBlank(),
+                "%s has no Main-Class in its manifest. Add one, or name the class with JavaProgram.classPath.",
+                given);
+        return new Installation(
+                String.valueOf(jar.getFileName()),
+                main.strip().replace('/', '.'),
+                LoaderCache.loader(List.of(jar)),
+                filesNextTo(jar));
+    }
+
+    static Installation ofClassPath(String mainClass, List<Path> entries) {
+        checkArgument(!entries.isEmpty(), "The class path of %s is empty. Name a jar or a directory.", mainClass);
+        List<Path> real = entries.stream().map(Installation::existing).toList();
+        return new Installation(mainClass, mainClass, LoaderCache.loader(real), path -> false);
+    }
+
+    private static Path existing(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    file.toAbsolutePath() + " does not exist. Build it before the test runs.", e);
+        }
+    }
+
+    /** Launchers read libraries from their jar's directory. A top-level directory such as /tmp belongs to the simulated disk instead. */
+    private static Predicate<Path> filesNextTo(Path jar) {
+        Path folder = jar.getParent();
+        if (folder == null || folder.getNameCount() < 2) {
+            return path -> false;
+        }
+        try (Stream<Path> listing = Files.list(folder)) {
+            List<Path> present = listing.toList();
+            return path -> path.startsWith(folder)
+                    && (path.equals(folder) || present.stream().anyMatch(path::startsWith));
+        } catch (IOException e) {
+            return path -> false;
+        }
+    }
+
+    /** Returns the loader of a class, or null if the test's own loader delegates to that loader. */
+    static @Nullable ClassLoader separateLoader(Class<?> type) {
+        ClassLoader own = type.getClassLoader() == null ? null : TestClasses.origin(type.getClassLoader());
+        for (ClassLoader each = TestClasses.defaultOrigin(); each != null; each = each.getParent()) {
+            if (each == own) {
+                return null;
+            }
+        }
+        return own;
+    }
+
+    Installation withoutTestClasses() {
+        List<Path> entries = ClassPath.visibleEntries(loader).stream()
+                .filter(entry -> !FOR_TESTS.matcher(entry.toString()).find() && Files.exists(entry))
+                .toList();
+        ClassLoader main = LoaderCache.loader(entries);
+        checkArgument(
+                main.getResource(mainClass.replace('.', '/') + ".class") != null,
+                "%s is a test class, so withoutTestClasses() removes it. Move it to the main sources.",
+                mainClass);
+        return new Installation(name, mainClass, main, files);
+    }
+}
