@@ -65,6 +65,8 @@ class PlanTextTest {
             new Fault.Drift(0, -1_000_000, 13),
             new Fault.SkipClock(2, Long.MAX_VALUE),
             new Fault.SetClock(2, -14),
+            new Fault.Deploy(1, 2, "shop-2.jar", true, 9, 5),
+            new Fault.AtStep(1, "sync:/data/schema", 2, new Fault.Pause(1, 9)),
             new Fault.Custom("evict-cache", 1, 16),
             new Fault.Hold(1, "com.acme.Client.send:42.2", 3, 17),
             new Fault.WakeUp(1, "Main.main:7", 1),
