@@ -36,6 +36,8 @@ class FaultMixTest {
         }
         assertThat(drawn)
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
+                        // Only Faults generates rollouts and faults at startup steps.
+                        .filter(type -> type != Fault.Deploy.class && type != Fault.AtStep.class)
                         // Only a test can define custom faults, and only a run knows its code sites.
                         .filter(type -> !List.of(
                                         Fault.Custom.class, Fault.AtSite.class, Fault.Hold.class, Fault.WakeUp.class)
