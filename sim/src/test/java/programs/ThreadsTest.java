@@ -18,8 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** Compares the behaviour of threads on machines with that on a real JVM. */
 @Timeout(300) // real seconds: a thread that is blocked by the JVM but not by the simulation waits forever
@@ -29,12 +27,6 @@ class ThreadsTest {
     @Test
     void threads_behave_as_on_a_real_jvm() throws Exception {
         assertThat(simulated(ThreadCases.class)).isEqualTo(real(ThreadCases.class));
-    }
-
-    @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
-    void virtual_threads_behave_as_on_a_real_jvm() throws Exception {
-        assertThat(simulated(VirtualThreads.class)).isEqualTo(real(VirtualThreads.class));
     }
 
     @Test
@@ -96,15 +88,15 @@ class ThreadsTest {
         return printed;
     }
 
-    static List<String> real(Class<?> program) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName())
-                .redirectErrorStream(true)
-                .start();
+    static List<String> real(Class<?> program, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName()));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()
                 .map(line -> "1 " + line.stripTrailing())

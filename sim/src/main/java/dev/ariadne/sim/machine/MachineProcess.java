@@ -46,11 +46,11 @@ final class MachineProcess implements Booted, ThreadOwner {
     private static final int PROCESSORS = 2;
     private static final long FLUSH_NANOS = 1_000_000_000;
 
-    final ThreadedHost host;
-    final Threads threads;
     /** A process can have thousands of virtual threads, so a deadlock report shows only the oldest. */
     private static final int REPORTED_VIRTUAL_THREADS = 20;
 
+    final ThreadedHost host;
+    final Threads threads;
     private final ActivityRecorder activities;
     private final Sockets sockets;
     private final MachineProgram program;

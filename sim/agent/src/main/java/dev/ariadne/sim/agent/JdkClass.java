@@ -266,9 +266,14 @@ final class JdkClass extends ClassVisitor {
         private Type shown(Type type) {
             boolean isInternal = type.getSort() == Type.OBJECT
                     && !(type.getInternalName().startsWith("java/")
-                            && !type.getInternalName().startsWith("java/lang/foreign/") // hooks compile against JDK 17
+                            && !isNewerThanHooks(type.getInternalName())
                             && hierarchy.isPublic(type.getInternalName()));
             return isInternal ? Type.getObjectType("java/lang/Object") : type;
+        }
+
+        /** Returns whether a public class is missing from JDK 17, against which the hooks are compiled. */
+        private boolean isNewerThanHooks(String type) {
+            return type.startsWith("java/lang/foreign/") || type.startsWith("java/util/concurrent/StructuredTaskScope");
         }
 
         private void goOnAt(Label label) {

@@ -86,6 +86,7 @@ final class StateRules {
     private static void base(ProcessStatics statics) {
         statics.types("java/util/Random", "java/security/SecureRandom");
         statics.fields(
+                "java/lang/ScopedValue.nextKey",
                 "java/lang/Thread.defaultUncaughtExceptionHandler",
                 "java/nio/charset/Charset.cache1",
                 "java/nio/charset/Charset.cache2",

@@ -10,6 +10,7 @@ final class ThreadRules {
 
     static void add(Rules rules) {
         threads(rules);
+        scopes(rules);
         groups(rules);
         failures(rules);
         processors(rules);
@@ -78,6 +79,22 @@ final class ThreadRules {
         if (Runtime.version().feature() < 20) { // later releases throw UnsupportedOperationException
             rules.answer(thread + "stop()V", "ThreadHooks.isSimulated", "ThreadHooks.stop");
             rules.answer(thread + "suspend()V", "ThreadHooks.isSimulated", "ThreadHooks.suspend");
+        }
+    }
+
+    /** Adds the rules for structured concurrency and scoped values. */
+    private static void scopes(Rules rules) {
+        // A thread that ends inside a scope waits for its subtasks, which do not run again in a killed process.
+        rules.leaveOut("jdk/internal/vm/StackableScope.popAll()V", "ThreadHooks.isCurrentKilled");
+        // The misses of this cache depend on the JDK's own scoped values, so they must not use the thread's random
+        // numbers.
+        rules.outside("java/lang/ScopedValue$Cache.chooseVictim()Z");
+        String scope = "java/util/concurrent/StructuredTaskScope";
+        for (String subtask : List.of(scope + "$SubtaskImpl", scope + "Impl$SubtaskImpl")) {
+            rules.enter(
+                    subtask + "$AltResult.<init>(L" + scope + "$Subtask$State;Ljava/lang/Throwable;)V",
+                    "FailureHooks.subtaskEnded");
+            rules.returns(subtask + ".exception()Ljava/lang/Throwable;", "FailureHooks.subtaskException");
         }
     }
 

@@ -65,6 +65,17 @@ public final class FailureHooks {
         }
     }
 
+    /** Observes the outcome of a subtask of a {@code StructuredTaskScope}. */
+    public static void subtaskEnded(Object state, @Nullable Throwable thrown) {
+        captured(thrown);
+    }
+
+    /** Observes that the program or the scope's policy asks a subtask for its exception. */
+    public static Throwable subtaskException(Throwable thrown, Object subtask) {
+        retrieve(thrown);
+        return thrown;
+    }
+
     private static void retrieve(@Nullable Object outcome) {
         Guest guest = Guest.current();
         if (guest != null && outcome instanceof Throwable thrown) {

@@ -49,6 +49,9 @@ public final class ManagementHooks {
             platform.beans.addAll(RuntimeBeans.all(guest));
             platform.beans.addAll(MemoryBeans.all(guest));
             platform.beans.add(new ThreadBean(guest));
+            if (Runtime.version().feature() >= 24) {
+                platform.beans.add(new VirtualThreadSchedulerBean(guest));
+            }
             guest.statics().put(KEY, platform);
             return platform;
         } finally {
@@ -59,8 +62,8 @@ public final class ManagementHooks {
     public static <T extends PlatformManagedObject> List<T> beans(Class<T> type) {
         List<T> found = new ArrayList<>();
         for (PlatformBean bean : platform().beans) {
-            if (type != PlatformManagedObject.class && type.isInterface() && type.isInstance(bean)) {
-                found.add(type.cast(bean));
+            if (type != PlatformManagedObject.class && type.isInterface() && type.isInstance(bean.shown())) {
+                found.add(type.cast(bean.shown()));
             }
         }
         if (found.isEmpty()) {

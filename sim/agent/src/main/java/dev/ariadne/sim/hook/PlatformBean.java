@@ -23,6 +23,11 @@ public abstract class PlatformBean extends NotificationBroadcasterSupport implem
         this.name = name;
     }
 
+    /** Returns the object that programs get, which implements {@link #type}. */
+    Object shown() {
+        return this;
+    }
+
     /** Returns the calling thread, or another thread of the process if the test calls the bean from outside. */
     final Guest guest() {
         Guest current = Guest.of(Thread.currentThread());

@@ -40,7 +40,7 @@ final class RegisteredBean extends NotificationBroadcasterSupport implements Dyn
     }
 
     private <T> StandardMBean adapt(Class<T> type) {
-        StandardMBean adapted = new StandardEmitterMBean(type.cast(bean), type, true, bean);
+        StandardMBean adapted = new StandardEmitterMBean(type.cast(bean.shown()), type, true, bean);
         adapted.getMBeanInfo();
         return adapted;
     }

@@ -38,7 +38,7 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
     private List<Thread> threads() {
         List<Thread> platform = new ArrayList<>();
         for (Thread thread : owner.threads()) {
-            if (!thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread")) {
+            if (!ThreadHooks.isVirtual(thread)) {
                 platform.add(thread);
             }
         }

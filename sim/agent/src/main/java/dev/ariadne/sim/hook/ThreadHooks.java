@@ -371,6 +371,11 @@ public final class ThreadHooks {
         return guest != null && !guest.actsAsDriver && guest.clearInterrupt();
     }
 
+    public static boolean isCurrentKilled() {
+        Guest guest = Guest.of(Thread.currentThread());
+        return guest != null && guest.isKilled();
+    }
+
     public static boolean isCurrentSimulated() {
         return isSimulated(Thread.currentThread());
     }
