@@ -203,7 +203,8 @@ final class NetRules {
     private static void pollers(Rules rules) {
         rules.call(CH + "Poller.poll(IIJLjava/util/function/BooleanSupplier;)V", "PollerHooks.poll");
         rules.call(CH + "Poller.pollSelector(IJ)V", "PollerHooks.pollSelector");
-        for (String parameters : List.of("I", "II", "Ljava/lang/Thread;")) {
+        // From JDK 27 on, stopPoll(int) is a private instance method with another purpose.
+        for (String parameters : JDK < 27 ? List.of("I", "II") : List.of("Ljava/lang/Thread;")) {
             rules.call(CH + "Poller.stopPoll(" + parameters + ")V", "PollerHooks.stopPoll");
         }
     }

@@ -16,7 +16,8 @@ public final class PollerHooks {
             Native.find(POLLER, "poll", void.class, int.class, int.class, long.class, BooleanSupplier.class);
     private static final @Nullable MethodHandle POLL_SELECTOR =
             Native.find(POLLER, "pollSelector", void.class, int.class, long.class);
-    private static final @Nullable MethodHandle STOP_ALL = Native.find(POLLER, "stopPoll", void.class, int.class);
+    private static final @Nullable MethodHandle STOP_ALL =
+            Runtime.version().feature() < 27 ? Native.find(POLLER, "stopPoll", void.class, int.class) : null;
     private static final @Nullable MethodHandle STOP_EVENT =
             Native.find(POLLER, "stopPoll", void.class, int.class, int.class);
     private static final @Nullable MethodHandle STOP_THREAD = Native.find(POLLER, "stopPoll", void.class, Thread.class);
