@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import static com.google.common.base.Verify.verify;
 import static dev.ariadne.sim.thread.SimThread.simulate;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -7,13 +8,18 @@ import dev.ariadne.sim.hook.Continuations;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The ways in which a simulated thread can meet a real thread. Each constant forces its situation, so no test depends on timing. */
@@ -65,6 +71,37 @@ public enum Contention {
         }
     },
 
+    FAIR_LOCK {
+        @Override
+        void meet() {
+            Lock lock = new ReentrantLock(true);
+            whileCallerIsIn("rest", lock::lock, lock::unlock, lock::lock);
+        }
+    },
+
+    LOCK_WITH_TIMEOUT {
+        @Override
+        void meet() {
+            Lock lock = new ReentrantLock();
+            whileCallerIsIn("rest", lock::lock, lock::unlock, () -> lockWithTimeout(lock));
+        }
+    },
+
+    /** A real thread holds a write lock, and the simulated thread acquires the read lock or the write lock in every way. */
+    WRITE_LOCK {
+        @Override
+        void meet() {
+            List<Consumer<Lock>> ways = List.of(Lock::lock, Contention::lockInterruptibly, Contention::lockWithTimeout);
+            for (Consumer<Lock> way : ways) {
+                ReadWriteLock lock = new ReentrantReadWriteLock();
+                for (Lock wanted : List.of(lock.readLock(), lock.writeLock())) {
+                    whileCallerIsIn("rest", lock.writeLock()::lock, lock.writeLock()::unlock, () -> way.accept(wanted));
+                    wanted.unlock();
+                }
+            }
+        }
+    },
+
     /** Code outside the simulation waits for a real thread, which then unparks the simulated thread. */
     UNSIMULATED_WAIT {
         @Override
@@ -109,6 +146,22 @@ public enum Contention {
         });
         call.run();
         simulate(() -> Uninterruptibles.joinUninterruptibly(other));
+    }
+
+    private static void lockInterruptibly(Lock lock) {
+        try {
+            lock.lockInterruptibly();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void lockWithTimeout(Lock lock) {
+        try {
+            verify(lock.tryLock(1, TimeUnit.SECONDS));
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static boolean isIn(Thread thread, String method) {

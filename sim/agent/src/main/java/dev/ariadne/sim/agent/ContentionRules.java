@@ -16,8 +16,13 @@ final class ContentionRules {
         String map = CONCURRENT + "ConcurrentHashMap";
         rules.outside(map + ".initTable()[L" + map + "$Node;", map + ".fullAddCount(JZ)V");
 
-        for (String method : List.of("acquire", "acquireInterruptibly")) {
-            rules.leaveOut(CONCURRENT + "locks/AbstractQueuedSynchronizer." + method + "(I)V", "GlobalLocks.acquire");
+        String lock = CONCURRENT + "locks/AbstractQueuedSynchronizer.";
+        for (String method :
+                List.of("acquire", "acquireInterruptibly", "acquireShared", "acquireSharedInterruptibly")) {
+            rules.leaveOut(lock + method + "(I)V", "GlobalLocks." + method);
+        }
+        for (String method : List.of("tryAcquireNanos", "tryAcquireSharedNanos")) {
+            rules.answerIf(lock + method + "(IJ)Z", "GlobalLocks." + method, "GlobalLocks.acquired");
         }
 
         String random = CONCURRENT + "ThreadLocalRandom.";

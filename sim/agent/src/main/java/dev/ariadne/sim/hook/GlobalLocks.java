@@ -5,45 +5,99 @@ import java.lang.invoke.MethodType;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 
 /**
- * Acquires a {@code ReentrantLock} that a thread outside the run holds, such as a global lock of the JDK. The wait takes no simulated time.
+ * Acquires a {@code ReentrantLock} or {@code ReentrantReadWriteLock} that a thread outside the run holds, such as a global lock of the JDK. The wait
+ * takes no simulated time.
  *
- * <p>The thread polls the lock. In the lock's queue, it would spin and park, and the scheduler would treat both as steps of the program.
+ * <p>The thread polls the lock. In the lock's queue, it would spin and park, and the scheduler would treat both as steps of the program. The methods
+ * return false if the caller must acquire the lock as usual.
  */
 public final class GlobalLocks {
+    private static final Class<?> REENTRANT = Reflect.type("java.util.concurrent.locks.ReentrantLock$Sync");
     private static final Class<?> NONFAIR = Reflect.type("java.util.concurrent.locks.ReentrantLock$NonfairSync");
-    private static final MethodHandle TRY_ACQUIRE = tryAcquireHandle();
+    private static final Class<?> READ_WRITE = Reflect.type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
+
+    private static final MethodHandle TRY_ACQUIRE =
+            handle(AbstractQueuedSynchronizer.class, "tryAcquire", MethodType.methodType(boolean.class, int.class));
+    private static final MethodHandle TRY_SHARE =
+            handle(AbstractQueuedSynchronizer.class, "tryAcquireShared", MethodType.methodType(int.class, int.class));
+    private static final MethodHandle READERS =
+            handle(READ_WRITE, "getReadLockCount", MethodType.methodType(int.class));
+
+    /** After this much real time, an attempt with a timeout assumes that the owner keeps the lock, and lets its timeout expire in simulated time. */
+    private static final long PATIENCE_NANOS = 1_000_000_000;
 
     private GlobalLocks() {}
 
-    private static MethodHandle tryAcquireHandle() {
+    private static MethodHandle handle(Class<?> type, String name, MethodType signature) {
         try {
-            return TrustedLookup.LOOKUP.findVirtual(
-                    AbstractQueuedSynchronizer.class, "tryAcquire", MethodType.methodType(boolean.class, int.class));
+            MethodHandle found = TrustedLookup.LOOKUP.findVirtual(type, name, signature);
+            return found.asType(found.type().changeParameterType(0, AbstractQueuedSynchronizer.class));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Is called after a first attempt has failed. Returns false if the caller must wait in the lock's queue as usual. */
     public static boolean acquire(AbstractQueuedSynchronizer lock, int count) {
-        Guest guest = Guest.current();
-        if (guest == null || lock.getClass() != NONFAIR) {
-            return false;
-        }
-        // No other thread of this run can release the lock during this turn. A lock without an owner is therefore
-        // passing between threads outside the run.
-        while (!guest.isOfSameRun(OwnedLocks.owner(lock))) {
-            if (tryAcquire(lock, count)) {
-                return true;
-            }
-            Baton.rest();
-        }
-        return false;
+        return poll(lock, count, false, Long.MAX_VALUE);
     }
 
-    private static boolean tryAcquire(AbstractQueuedSynchronizer lock, int count) {
+    public static boolean acquireInterruptibly(AbstractQueuedSynchronizer lock, int count) {
+        return mayWait(lock) && poll(lock, count, false, Long.MAX_VALUE);
+    }
+
+    public static boolean tryAcquireNanos(AbstractQueuedSynchronizer lock, int count, long nanos) {
+        return mayWait(lock) && poll(lock, count, false, PATIENCE_NANOS);
+    }
+
+    public static boolean acquireShared(AbstractQueuedSynchronizer lock, int count) {
+        return poll(lock, count, true, Long.MAX_VALUE);
+    }
+
+    public static boolean acquireSharedInterruptibly(AbstractQueuedSynchronizer lock, int count) {
+        return mayWait(lock) && poll(lock, count, true, Long.MAX_VALUE);
+    }
+
+    public static boolean tryAcquireSharedNanos(AbstractQueuedSynchronizer lock, int count, long nanos) {
+        return mayWait(lock) && poll(lock, count, true, PATIENCE_NANOS);
+    }
+
+    /** The result of an attempt with a timeout that this class has completed. */
+    public static boolean acquired(AbstractQueuedSynchronizer lock, int count, long nanos) {
+        return true;
+    }
+
+    private static boolean isLock(AbstractQueuedSynchronizer lock) {
+        return REENTRANT.isInstance(lock) || READ_WRITE.isInstance(lock);
+    }
+
+    private static boolean mayWait(AbstractQueuedSynchronizer lock) {
+        Guest guest = Guest.current();
+        return guest != null && isLock(lock) && !guest.isInterrupted();
+    }
+
+    private static boolean poll(AbstractQueuedSynchronizer lock, int count, boolean isShared, long patienceNanos) {
+        Guest guest = Guest.current();
+        if (guest == null || !isLock(lock)) {
+            return false;
+        }
         try {
-            return (boolean) TRY_ACQUIRE.invokeExact(lock, count);
+            // No other thread of this run can release the lock during this turn, so only outside threads change it.
+            for (long start = System.nanoTime(); System.nanoTime() - start < patienceNanos; Baton.rest()) {
+                Thread rival = OwnedLocks.owner(lock);
+                if (rival == null && lock.getClass() != NONFAIR) {
+                    rival = lock.getFirstQueuedThread();
+                }
+                if (guest.isOfSameRun(rival)) {
+                    return false;
+                } else if (isShared
+                        ? (int) TRY_SHARE.invokeExact(lock, count) >= 0
+                        : (boolean) TRY_ACQUIRE.invokeExact(lock, count)) {
+                    return true;
+                } else if (!isShared && READ_WRITE.isInstance(lock) && (int) READERS.invokeExact(lock) > 0) {
+                    return false; // a lock does not know its readers, and they may belong to this run
+                }
+            }
+            return false;
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
