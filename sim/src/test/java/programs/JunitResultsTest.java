@@ -140,6 +140,44 @@ class JunitResultsTest {
                         "not deterministic", "First event that differs", "lambda$" + test, "Usual remedies");
     }
 
+    @Test
+    void first_run_that_differs_is_reported_with_the_source_line_of_the_difference() throws IOException {
+        assertThat(run("sleeps_longer_in_the_first_run"))
+                .singleElement()
+                .asString()
+                .startsWith("SUCCESSFUL");
+        assertThat(read("sleeps_longer_in_the_first_run/report.txt"))
+                .containsSubsequence(
+                        "warning: The first run of seed 1 differs",
+                        "First event that differs",
+                        "lambda$sleeps_longer_in_the_first_run");
+    }
+
+    @Test
+    void failure_of_only_the_first_run_fails_the_test() {
+        assertThat(run("fails_in_the_first_run"))
+                .singleElement()
+                .asString()
+                .containsSubsequence("FAILED", "planted", "only the first run of seed 1 failed");
+    }
+
+    @Test
+    void failure_that_passes_alone_gets_no_replay_command() {
+        assertThat(run("fails_in_the_batch"))
+                .singleElement()
+                .asString()
+                .containsSubsequence("FAILED", "planted", "passed twice when it ran alone")
+                .doesNotContain("Replay:");
+    }
+
+    @Test
+    void failure_that_differs_in_the_batch_is_reported_as_it_runs_alone() {
+        assertThat(run("fails_earlier_in_the_batch"))
+                .singleElement()
+                .asString()
+                .contains("FAILED", "(seed 2, at 2.000 s)", "Replay:", "this report shows the run alone");
+    }
+
     private static String read(String file) throws IOException {
         return Files.readString(Path.of("target/sim/JunitResultsTest$Samples." + file));
     }
@@ -269,6 +307,40 @@ class JunitResultsTest {
                 }
             });
             sim.run(faults);
+        }
+
+        @SimTest(seeds = 1)
+        void sleeps_longer_in_the_first_run(Sim sim) {
+            long millis = isFirstTime("sleeps") ? 2 : 1;
+            sim.client("client", () -> Thread.sleep(millis));
+            sim.run();
+        }
+
+        @SimTest(seeds = 1)
+        void fails_in_the_first_run(Sim sim) {
+            sim.client("client", () -> Thread.sleep(1));
+            sim.run();
+            assertThat(isFirstTime("fails")).as("planted").isFalse();
+        }
+
+        @SimTest(seeds = 2)
+        void fails_in_the_batch(Sim sim) {
+            sim.client("client", () -> Thread.sleep(1));
+            sim.run();
+            assertThat(sim.seed() == 2 && isFirstTime("batch")).as("planted").isFalse();
+        }
+
+        @SimTest(seeds = 2)
+        void fails_earlier_in_the_batch(Sim sim) {
+            long seconds = sim.seed() == 2 && isFirstTime("earlier") ? 1 : 2;
+            sim.machine("app").run(() -> Thread.sleep(seconds));
+            sim.runFor(Duration.ofSeconds(seconds));
+            assertThat(sim.seed()).isOdd();
+        }
+
+        /** Uses a system property, because the static fields of a test are not shared between its runs. */
+        private static boolean isFirstTime(String key) {
+            return System.setProperty("samples.seen." + key, "") == null;
         }
 
         @SimTest(seeds = 1)

@@ -10,6 +10,7 @@ import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.Sentences;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +34,33 @@ final class Diagnosis {
     }
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
-    SimFailure ofBatch(RunResult failed, List<String> fields) {
+    SimFailure ofBatch(RunResult inBatch, List<String> fields) {
+        // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
+        RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
+        if (alone.isSameRun(inBatch)
+                || alone.sim() == null
+                || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
+            return diagnose(inBatch, fields); // also explains a run that differs every time
+        }
+        String hashes = FailureReport.field(
+                "Hashes",
+                inBatch.trace().hashText() + " in the batch, " + alone.trace().hashText() + " alone");
+        if (alone.failure() != null) {
+            List<String> all = new ArrayList<>(fields);
+            all.add(hashes + "; this report shows the run alone");
+            return diagnose(alone, all);
+        }
+        return new FailureReport(Objects.requireNonNull(inBatch.failure()))
+                .section(
+                        List.of(
+                                "The run is not deterministic: it failed in the batch, but passed twice when it ran alone, so no command replays it.",
+                                "Seeds may share state, such as a static field of the test. With -Dsim.threads=1, they run one at a time."))
+                .fields(List.of(hashes))
+                .fields(fields)
+                .save(runner.folder(), Long.toString(inBatch.seed()));
+    }
+
+    private SimFailure diagnose(RunResult failed, List<String> fields) {
         Plan derived = failed.given();
         if (derived != null) {
             return ofDerived(failed, derived, fields);

@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.Divergence;
 import dev.ariadne.sim.harness.DivergenceFinder;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Line;
+import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class Nondeterminism {
     /** Each attempt costs two runs. */
     private static final int ATTEMPTS = 4;
+
+    /** How many records before a difference are searched for a source line. */
+    private static final int RECORDS_BEFORE = 16;
 
     private static final int FRAMES_SHOWN = 3;
     private static final int WIDTH = 160;
@@ -113,10 +117,45 @@ final class Nondeterminism {
         if (frames.isEmpty()) {
             Divergence details = finder.inDetails(different.record());
             frames = details == null ? List.of() : frames(details);
-            frames = frames.isEmpty() ? lastFrames(details == null ? records : details) : frames;
+            frames = frames.isEmpty() ? lastFrames((details == null ? records : details).common()) : frames;
         }
         lines.addAll(frames);
         return lines;
+    }
+
+    /**
+     * Describes the first event of this run that another run did not have. The other run cannot be repeated, so only its {@linkplain
+     * Trace#withRecordHashes record hashes} are known.
+     *
+     * @param guess see {@link Fingerprint#firstRecordOfDifference}
+     */
+    List<String> differenceFrom(Trace other, long guess) {
+        byte[] hashes = other.recordHashes();
+        Line different = excerpt(guess, guess + Fingerprint.EVERY, false).stream()
+                .filter(line -> line.record() > other.records()
+                        || (line.record() >= guess
+                                && line.record() <= hashes.length
+                                && hashes[(int) line.record() - 1] != (byte) line.hash()))
+                .findFirst()
+                .orElse(null);
+        if (different == null) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(
+                List.of("First event that differs, as the later runs have it:", "  " + text(different)));
+        List<String> frames = prefixed("    at ", frames(different));
+        if (frames.isEmpty()) {
+            frames = lastFrames(excerpt(different.record() - RECORDS_BEFORE, different.record() + 1, true));
+        }
+        lines.addAll(frames);
+        return lines;
+    }
+
+    private List<Line> excerpt(long from, long to, boolean isDetailed) {
+        return Excerpt.of(
+                        new Excerpt.Stretch(from, to, isDetailed),
+                        trace -> repeat.apply(trace).fingerprint())
+                .lines();
     }
 
     /** Finds the first call whose data differs. A file operation is recorded when it completes, so its record has no stack of the program. */
@@ -162,8 +201,7 @@ final class Nondeterminism {
     }
 
     /** Returns the last of the user's frames before the runs differ. */
-    private static List<String> lastFrames(Divergence divergence) {
-        List<Line> common = divergence.common();
+    private static List<String> lastFrames(List<Line> common) {
         for (int i = common.size() - 1; i >= 0; i--) {
             List<String> frames = frames(common.get(i));
             if (!frames.isEmpty()) {

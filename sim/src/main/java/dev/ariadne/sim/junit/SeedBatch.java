@@ -186,6 +186,8 @@ final class SeedBatch {
         RunResult warmUp = done.warmUp();
         if (warmUp == null || !warmUp.isSameRun(first)) {
             Nondeterminism.check(runner, first, runner.run(first.seed(), first.given()), replay);
+            FirstRun.check(runner, warmUp, first).forEach(line -> summary.add("  " + line));
+            runner.folder().write("report.txt", String.join("\n", summary) + "\n");
         }
         String gap = gap(done);
         if (gap != null) {

@@ -70,12 +70,14 @@ final class SeedRunner {
     }
 
     /**
-     * If the test uses machines and has not run yet, performs an extra run and returns its result. The JDK initializes some classes once for the
-     * whole JVM, so the first run can differ from all later ones.
+     * If the test uses machines and has not run yet, performs an extra run and returns its result. A first run fills caches that last as long as
+     * the JVM, so callers compare it with a repetition; see {@link FirstRun}.
      */
     @Nullable
     RunResult warmUp(long seed, @Nullable Plan plan) {
-        return simulation.isIsolated() && !isWarm ? run(seed, plan) : null;
+        return simulation.isIsolated() && !isWarm
+                ? run(seed, plan, Trace.withCheckpoints(Fingerprint.EVERY).withRecordHashes(), hang)
+                : null;
     }
 
     /** Runs a plan, or the seed if the plan is null. */

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +84,12 @@ final class TestEntries {
         String stem = Long.toString(seed);
         ReplayLine command = replay.with("sim.seed", stem);
         String selection = options.get("sim.faults").orElse(null);
-        Sim whole = selection == null
-                ? null
-                : runner.isolating(() -> runner.run(seed, null)).sim();
+        Sim whole = null;
+        if (selection != null) {
+            Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
+            checkFirstRun(runs.first(), runs.later());
+            whole = runs.later().sim();
+        }
         if (selection == null || whole == null) {
             replay(seed, null, stem, command);
         } else {
@@ -118,11 +122,11 @@ final class TestEntries {
     }
 
     private void replay(long seed, @Nullable Plan plan, String stem, ReplayLine command) {
-        TracedRun traced = runner.isolating(() -> {
-            runner.warmUp(seed, plan);
-            return TracedRun.of(folder, stem, trace -> runner.runTraced(seed, plan, trace));
-        });
+        Warmed<TracedRun> runs =
+                warmed(seed, plan, () -> TracedRun.of(folder, stem, trace -> runner.runTraced(seed, plan, trace)));
+        TracedRun traced = runs.later();
         RunResult result = traced.result();
+        checkFirstRun(runs.first(), result);
         result.abortIfSkipped();
         Sim sim = result.sim();
         if (sim == null || result.failure() != null) {
@@ -136,17 +140,30 @@ final class TestEntries {
     }
 
     private void repeat(long seed) {
-        RunResult first = runner.isolating(() -> {
-            runner.warmUp(seed, null);
-            return runner.run(seed, null);
-        });
+        Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
+        RunResult first = runs.later();
         first.abortIfSkipped();
         if (first.sim() == null) {
             throw diagnosis.ofBatch(first, List.of());
         }
         Nondeterminism.check(runner, first, runner.run(seed, null), replay);
+        checkFirstRun(runs.first(), first);
         System.out.println(folder.test() + ": two runs of seed " + seed + " have the same "
                 + Sentences.count(first.trace().records(), "trace record"));
+    }
+
+    /** @param first null if the test needed no warm-up */
+    private record Warmed<T>(@Nullable RunResult first, T later) {}
+
+    private <T> Warmed<T> warmed(long seed, @Nullable Plan plan, Supplier<T> run) {
+        return runner.isolating(() -> new Warmed<>(runner.warmUp(seed, plan), run.get()));
+    }
+
+    private void checkFirstRun(@Nullable RunResult first, RunResult later) {
+        List<String> warning = FirstRun.check(runner, first, later);
+        if (!warning.isEmpty()) {
+            System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), warning));
+        }
     }
 
     /** Returns the seeds that failed in the past. */

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * simulator does not change the hash.
  */
 public final class Trace {
+    private static final int RECORD_HASHES_MAX = 1 << 26;
+
     private final @Nullable Consumer<String> sink;
 
     /** Keeps every record with its cause; null unless the caller requested a chronicle. */
@@ -43,6 +45,9 @@ public final class Trace {
     private long hash;
     private long records;
     private @Nullable Signals signals;
+
+    /** The lowest byte of the hash after each record; null unless the trace {@linkplain #withRecordHashes keeps them}. */
+    private byte @Nullable [] recordHashes;
 
     /** Creates a trace that keeps only the hash. */
     public Trace() {
@@ -110,6 +115,21 @@ public final class Trace {
     public Trace withSignals() {
         signals = new Signals();
         return this;
+    }
+
+    /** Makes the trace keep one byte for each record, and returns this trace. The bytes show where a run that cannot be repeated differs from another. */
+    @Internal
+    public Trace withRecordHashes() {
+        recordHashes = new byte[1_024];
+        return this;
+    }
+
+    /** Returns the lowest byte of {@link #hash} after each record, or no bytes if the trace does not keep them. */
+    @Internal
+    public byte[] recordHashes() {
+        return recordHashes == null
+                ? new byte[0]
+                : Arrays.copyOf(recordHashes, (int) Math.min(records, recordHashes.length));
     }
 
     /** Returns the signals that the run has reached, or null if the trace does not keep signals. */
@@ -316,6 +336,12 @@ public final class Trace {
             }
             checkpoints[checkpointCount++] = hash();
             nextCheckpoint += checkpointEvery;
+        }
+        if (recordHashes != null && records <= RECORD_HASHES_MAX) {
+            if (records > recordHashes.length) {
+                recordHashes = Arrays.copyOf(recordHashes, 2 * recordHashes.length);
+            }
+            recordHashes[(int) records - 1] = (byte) hash();
         }
     }
 
