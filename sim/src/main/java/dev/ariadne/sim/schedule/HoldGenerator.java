@@ -41,6 +41,8 @@ final class HoldGenerator {
 
     private final Odds ownCode = new Odds(12, 1.0 / 64);
     private final Odds libraries = new Odds(2, 1.0 / 2_048);
+    private final Odds ownSteps = new Odds(12, 1.0 / 16);
+    private final Odds librarySteps = new Odds(4, 1.0 / 128);
 
     private long longestNanos;
 
@@ -97,8 +99,7 @@ final class HoldGenerator {
 
     /** Raises the chance of a hold to its initial value, because the program is about to run new code. */
     void restart() {
-        ownCode.choices = 0;
-        libraries.choices = 0;
+        List.of(ownCode, libraries, ownSteps, librarySteps).forEach(odds -> odds.choices = 0);
     }
 
     /** Returns how long the thread that passes a site is held, or {@link Schedule#NO_HOLD}. */
@@ -122,13 +123,25 @@ final class HoldGenerator {
         return site.rules == null ? Schedule.NO_HOLD : repeat(site, site.rules, context, thread);
     }
 
-    private long begin(Site site, long context, int thread, Draws draws) {
+    /**
+     * Returns how long the start of a thread, a bind or a connect is delayed, or {@link Schedule#NO_HOLD}. These steps are rare and are always slow on
+     * a real computer, so they have their own odds.
+     */
+    long delayAt(Site step) {
+        Draws draws = world.draws("schedule.hold", step.machine, step.key, step.passes);
+        return draws.chance((step.isOwn ? ownSteps : librarySteps).next()) ? duration(draws) : Schedule.NO_HOLD;
+    }
+
+    /** Generates the duration of a hold and charges it. Returns {@link Schedule#NO_HOLD} if it exceeds the budget. */
+    private long duration(Draws draws) {
         long limit = Math.max(2, longestNanos >> draws.nextInt(OCTAVES));
         long nanos = draws.nextLong(limit / 2, limit);
-        if (!charge(nanos)) {
-            return Schedule.NO_HOLD;
-        }
-        if (draws.chance(REPEAT_CHANCE)) {
+        return charge(nanos) ? nanos : Schedule.NO_HOLD;
+    }
+
+    private long begin(Site site, long context, int thread, Draws draws) {
+        long nanos = duration(draws);
+        if (nanos != Schedule.NO_HOLD && draws.chance(REPEAT_CHANCE)) {
             site.add(new Rule(context, nanos, thread));
         }
         return nanos;

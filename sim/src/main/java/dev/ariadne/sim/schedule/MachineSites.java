@@ -7,12 +7,15 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The sites that one machine has reached in a run. */
 public final class MachineSites {
     private static final int PAGE_BITS = 7;
     private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
+
+    private static final Pattern CALLERS_SUFFIX = Pattern.compile("~\\p{XDigit}{8}$");
 
     private final Schedule schedule;
     private final int machine;
@@ -56,6 +59,13 @@ public final class MachineSites {
         return site;
     }
 
+    /** Returns the site of a {@linkplain CodeSite#step step} of a call. */
+    public Site step(Site call, CodeSite.Kind kind) {
+        int index = call.code.step(kind).index();
+        Site site = find(index);
+        return site == null ? add(index) : site;
+    }
+
     /** Returns whether the search or a fault uses the variants of {@link #withCallers}. Finding the callers takes a stack walk. */
     public boolean needsCallers() {
         return hasPendingVariant || schedule.isSearched();
@@ -75,7 +85,7 @@ public final class MachineSites {
     }
 
     Pending pendingAt(String name) {
-        hasPendingVariant |= name.contains("~");
+        hasPendingVariant |= CALLERS_SUFFIX.matcher(name).find();
         return pending.computeIfAbsent(name, any -> {
             Pending created = new Pending();
             reached.stream().filter(site -> site.name.equals(name)).forEach(site -> site.pending = created);

@@ -28,6 +28,9 @@ public final class Schedule {
     /** Every third seed, starting with seed 1, is a baseline that uses only preemptions. */
     private final boolean isBaseline;
 
+    /** Only even seeds delay new threads, binds and connects, so that the other seeds spend all their hold time on other races. */
+    private final boolean hasLateSteps;
+
     private Scheduling scheduling;
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
     private long planEnd = Long.MAX_VALUE;
@@ -38,6 +41,7 @@ public final class Schedule {
         this.world = world;
         this.scheduling = scheduling;
         isBaseline = Math.floorMod(world.seed(), 3) == 1;
+        hasLateSteps = world.seed() % 2 == 0;
     }
 
     public Scheduling scheduling() {
@@ -115,11 +119,11 @@ public final class Schedule {
         return Collections.unmodifiableList(recorded);
     }
 
-    /** Returns the sites that each machine has passed so far, in the order in which it first reached them. */
+    /** Returns the sites that each machine has passed so far, in the order in which it first reached them. Faults cannot be aimed at steps, so those are omitted. */
     public List<SiteCoverage> coverage() {
         return machines.values().stream()
                 .flatMap(sites -> sites.reached().stream())
-                .filter(site -> site.passes > 0)
+                .filter(site -> site.passes > 0 && !site.code.isStep())
                 .map(site -> new SiteCoverage(
                         site.machine,
                         site.name,
@@ -198,6 +202,12 @@ public final class Schedule {
     public long generatedHold(Site site, Site previous, Site start, int thread) {
         HoldGenerator holds = generator();
         return holds == null ? NO_HOLD : holds.holdAt(site, previous, start, thread);
+    }
+
+    /** Like {@link #generatedHold}, for the start of a thread, a bind or a connect. */
+    public long generatedDelay(Site step) {
+        HoldGenerator holds = hasLateSteps ? generator() : null;
+        return holds == null ? NO_HOLD : holds.delayAt(step);
     }
 
     /** Records a hold or a preemption at the pass that has just been counted. */

@@ -15,7 +15,7 @@ public final class Site {
     final long firstNanos;
 
     /** A copy of a value from {@link #code}, because reading it there would cost a cache miss at every pass. */
-    private final boolean isVolatileRead;
+    private final boolean readsSharedState;
 
     /** A hash of the name, which is the same in every JVM. */
     final long key;
@@ -45,7 +45,7 @@ public final class Site {
         this.machine = machine;
         this.code = code;
         this.isOwn = isOwn;
-        isVolatileRead = code.kind() == CodeSite.Kind.VOLATILE_READ;
+        readsSharedState = code.readsSharedState();
         key = Mixer.mix(name.hashCode());
     }
 
@@ -53,8 +53,8 @@ public final class Site {
         return code;
     }
 
-    public boolean isVolatileRead() {
-        return isVolatileRead;
+    public boolean readsSharedState() {
+        return readsSharedState;
     }
 
     public boolean isOwn() {

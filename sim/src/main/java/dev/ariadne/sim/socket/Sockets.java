@@ -3,6 +3,7 @@ package dev.ariadne.sim.socket;
 import static com.google.common.base.Verify.verify;
 
 import com.google.common.net.InetAddresses;
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.process.Host;
@@ -153,6 +154,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public void bind(int socket, InetAddress address, int port) throws IOException {
+        thread().beforeSocketCall(CodeSite.Kind.BIND);
         inet(socket).bind(address, port);
     }
 
@@ -163,6 +165,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public boolean connect(int socket, InetAddress address, int port) throws IOException {
+        thread().beforeSocketCall(CodeSite.Kind.CONNECT);
         return inet(socket).connect(address, port);
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.Baton;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
@@ -44,6 +45,9 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** A thread that reads its interrupt status more than this many times without yielding is considered to be spinning. */
     private static final int MAX_INTERRUPT_POLLS = 1 << 22;
 
+    /** A thread that only waits for shorter times than this is still busy. */
+    private static final long SHORT_WAIT_NANOS = 10_000;
+
     private final Thread thread;
     private final int number;
     private final String label;
@@ -64,6 +68,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     private int clockSpins;
 
     private final ClockPolling polling = new ClockPolling();
+
+    final BusyTime busy = new BusyTime();
 
     /** The trace event that made this thread ready. */
     int cause;
@@ -287,9 +293,13 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
      */
     void waitFor(long nanos, boolean isInterruptible) {
         checkAlive();
+        threads.detail("waits", label);
         if (!isComputing) {
             clockSpins = 0;
             polling.reset();
+            if (waitsFor == null && !isHeld && nanos >= SHORT_WAIT_NANOS) {
+                busy.reset();
+            }
         }
         state = State.WAITING;
         wakesOnInterrupt = isInterruptible;
@@ -356,6 +366,12 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public void yieldNow() {
+        callerPolled();
+        requeue();
+    }
+
+    /** Lets another ready thread go first. */
+    void requeue() {
         checkAlive();
         state = State.READY;
         threads.makeReady(this);
@@ -375,6 +391,12 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             simulate(observer::atSchedulingPoint);
         }
         passes.point(use);
+    }
+
+    /** Passes the step before a bind or a connect. */
+    public void beforeSocketCall(CodeSite.Kind kind) {
+        checkAlive();
+        passes.beforeSocketCall(kind);
     }
 
     /** Suspends this thread for a duration that is independent of clock faults. The program sees the thread as runnable. */
@@ -404,6 +426,25 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     @Override
     public void turns() {
         computeFor(TURNS_NANOS);
+    }
+
+    @Override
+    public void iterated(int count, long total) {
+        charge(busy.afterIterations(count, total));
+    }
+
+    /** Lets the time pass that {@link BusyTime} has charged. */
+    void charge(long nanos) {
+        if (nanos > 0 && hasExtraPoints) {
+            computeFor(nanos);
+        }
+    }
+
+    /** Counts a poll for the simulated thread that is running the program's code, if there is one. */
+    private static void callerPolled() {
+        if (current() instanceof SimThread caller) {
+            caller.busy.polled();
+        }
     }
 
     /** Ends a slice in which the thread has read the clock very often. */
@@ -509,6 +550,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public boolean isInterrupted() {
+        callerPolled();
         // Loop iterations in the JDK are not counted, and some JDK loops spin on this method until another thread makes
         // progress.
         if (current() == this && ++interruptPolls > MAX_INTERRUPT_POLLS) {
@@ -519,6 +561,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public boolean clearInterrupt() {
+        callerPolled();
         boolean was = isInterrupted;
         isInterrupted = false;
         return was;
@@ -553,6 +596,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             }
             inside = false;
             checkAlive();
+            passes.begin();
         }
     }
 
@@ -589,11 +633,13 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public boolean isAlive() {
+        callerPolled();
         return state != State.ENDED;
     }
 
     @Override
     public Thread.State state() {
+        callerPolled();
         if (state != State.WAITING) {
             return state == State.ENDED ? Thread.State.TERMINATED : Thread.State.RUNNABLE;
         }
@@ -735,6 +781,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     public long nanoTime() {
         checkAlive();
         threads.detail("clock", label);
+        busy.readClock();
         long pause = threads.scheduling() == Scheduling.LEGACY ? 0 : polling.pauseNanos(cpuNanos);
         if (pause > 0) {
             computeFor(pause);

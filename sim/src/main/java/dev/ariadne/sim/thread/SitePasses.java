@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
@@ -8,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the run's {@link Schedule} to one thread as it passes code sites. All methods run on that thread, except {@link #startedBy}. */
 final class SitePasses {
-    /** A thread that reads volatile fields this many times without passing any other site is assumed to be waiting for another thread. */
-    private static final int VOLATILE_READS_MAX = 8_192;
-
     /**
      * One helper method often writes many kinds of files, so this many initial passes of a disk site are also counted separately for each chain of
      * callers.
@@ -27,7 +25,6 @@ final class SitePasses {
 
     private @Nullable Site start;
     private @Nullable Site previous;
-    private int volatileReads;
     private boolean wakesUp;
 
     SitePasses(SimThread thread) {
@@ -98,7 +95,39 @@ final class SitePasses {
         if (startsFault) {
             thread.holdFor(1); // the fault begins in a separate event
         }
-        letTimePassIfSpinning(site);
+        if (site.readsSharedState()) {
+            thread.busy.polled();
+        }
+        thread.charge(thread.busy.afterPoint());
+    }
+
+    /** Passes the first step of a new thread, at which the thread may be late. */
+    void begin() {
+        if (start != null) {
+            step(start, CodeSite.Kind.START);
+        }
+    }
+
+    /** Passes the step before a bind or a connect, at which the thread may be late. */
+    void beforeSocketCall(CodeSite.Kind kind) {
+        step(current(), kind);
+    }
+
+    /** A step is never preempted, because a preemption takes no time and the next switch point has the same effect. */
+    private void step(Site call, CodeSite.Kind kind) {
+        if (!thread.hasExtraPoints || thread.loaderDepth > 0) {
+            return;
+        }
+        Site step = SimThread.simulate(() -> threads.sites.step(call, kind));
+        long nanos = schedule.count(step, Use.MEMORY) ? schedule.plannedHold(step) : Schedule.NO_HOLD;
+        if (nanos == Schedule.NO_HOLD) {
+            nanos = schedule.generatedDelay(step);
+        }
+        if (nanos != Schedule.NO_HOLD) {
+            hold(step, step, nanos);
+        } else if (threads.switches != null) {
+            threads.switches.passed(thread, step);
+        }
     }
 
     private void hold(Site site, Site before, long nanos) {
@@ -108,21 +137,12 @@ final class SitePasses {
             recorder.held(thread, site, before, nanos);
         }
         if (nanos == 0) {
-            thread.yieldNow();
+            thread.requeue();
         } else {
             thread.holdFor(nanos);
         }
         if (recorder != null) {
             recorder.resumed(thread, site);
-        }
-    }
-
-    private void letTimePassIfSpinning(Site site) {
-        if (!site.isVolatileRead()) {
-            volatileReads = 0;
-        } else if (thread.hasExtraPoints && ++volatileReads > VOLATILE_READS_MAX) {
-            volatileReads = 0;
-            thread.turns();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +18,17 @@ public final class CodeSite {
         WRITE,
         MONITOR,
         CALL,
+        /** A call that queries an object which threads probably share, such as {@code AtomicBoolean.get}. */
+        QUERY,
         /** A step inside a collection of the JDK. */
         INSIDE_CALL,
         AFTER_CALL,
+        /** The first step of a thread that was started at this site. */
+        START,
+        /** The step before a call at this site binds a socket. */
+        BIND,
+        /** The step before a call at this site connects a socket. */
+        CONNECT,
     }
 
     private static final Map<String, CodeSite> KNOWN = new HashMap<>();
@@ -63,7 +72,21 @@ public final class CodeSite {
         return all[index];
     }
 
-    int index() {
+    /** Returns the site of a step that the JDK takes during the call at this site. Its name ends with {@code ~start}, {@code ~bind} or {@code ~connect}. */
+    public CodeSite step(Kind step) {
+        return of(
+                name + "~" + step.name().toLowerCase(Locale.ROOT),
+                frame,
+                step,
+                step == Kind.START ? "a new thread" : "a socket",
+                "");
+    }
+
+    public boolean isStep() {
+        return kind == Kind.START || kind == Kind.BIND || kind == Kind.CONNECT;
+    }
+
+    public int index() {
         return index;
     }
 
@@ -102,6 +125,11 @@ public final class CodeSite {
         return method.equals("unlock");
     }
 
+    /** Returns whether a thread can learn at this site that another thread has changed something. */
+    public boolean readsSharedState() {
+        return kind == Kind.VOLATILE_READ || kind == Kind.MONITOR || kind == Kind.QUERY;
+    }
+
     /** Describes the instruction, as in "writes count" or "calls pending.put". */
     public String action() {
         return switch (kind) {
@@ -110,7 +138,10 @@ public final class CodeSite {
             case MONITOR -> "locks " + subject;
             case INSIDE_CALL -> "continues inside " + subject + "." + method;
             case AFTER_CALL -> "continues after " + subject + "." + method;
-            case CALL -> subject.isEmpty() ? "runs generated code" : "calls " + subject + "." + method;
+            case START -> "starts running";
+            case BIND -> "binds a socket";
+            case CONNECT -> "connects a socket";
+            case CALL, QUERY -> subject.isEmpty() ? "runs generated code" : "calls " + subject + "." + method;
         };
     }
 }

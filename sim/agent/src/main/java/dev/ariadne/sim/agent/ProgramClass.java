@@ -50,8 +50,8 @@ final class ProgramClass extends ClassVisitor {
     private final String name;
     private final ClassShape shape;
 
-    /** See {@link Loops#locals}. */
-    private final Map<String, Integer> loops;
+    /** See {@link Loops#of}. */
+    private final Map<String, Loops> loops;
 
     private int version;
     private boolean isInterface;
@@ -59,7 +59,7 @@ final class ProgramClass extends ClassVisitor {
     private @Nullable String source;
     private boolean hasInitializer;
 
-    private ProgramClass(ClassVisitor next, Context context, Map<String, Integer> loops) {
+    private ProgramClass(ClassVisitor next, Context context, Map<String, Loops> loops) {
         super(Opcodes.ASM9, next);
         this.context = context;
         this.loops = loops;
@@ -88,7 +88,7 @@ final class ProgramClass extends ClassVisitor {
                 new HashSet<>());
         while (true) {
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-            ClassVisitor rewriter = new ProgramClass(writer, context, Loops.locals(reader));
+            ClassVisitor rewriter = new ProgramClass(writer, context, Loops.of(reader));
             reader.accept(AntithesisSdk.redirect(reader.getClassName(), rewriter), ClassReader.EXPAND_FRAMES);
             try {
                 return new RewrittenClass(writer.toByteArray(), shape, List.copyOf(context.retainingBootstraps));
@@ -165,14 +165,7 @@ final class ProgramClass extends ClassVisitor {
         return next == null
                 ? null
                 : new ProgramMethod(
-                        next,
-                        context,
-                        access,
-                        method,
-                        descriptor,
-                        version,
-                        source,
-                        loops.getOrDefault(method + descriptor, -1));
+                        next, context, access, method, descriptor, version, source, loops.get(method + descriptor));
     }
 
     /** Returns the method that receives the code of the static initializer, or null if {@link InterfaceState} has that code. */

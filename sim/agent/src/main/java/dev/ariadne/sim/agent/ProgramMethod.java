@@ -2,13 +2,10 @@ package dev.ariadne.sim.agent;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
@@ -19,9 +16,6 @@ import org.objectweb.asm.Type;
 /** Rewrites a method of a program: its monitors, exception handlers, loops and scheduling points. */
 final class ProgramMethod extends CallRewriter {
     private static final String OBJECT_TO_NOTHING = "(Ljava/lang/Object;)V";
-
-    /** The number of iterations after which a loop lets simulated time pass. It must be a power of two. */
-    private static final int TURNS = 1 << 20;
 
     private final ProgramClass.Context context;
     private final boolean isStatic;
@@ -54,16 +48,8 @@ final class ProgramMethod extends CallRewriter {
 
     private record Frame(List<Object> locals, List<Object> stack) {}
 
-    /** The local that counts loop iterations, or −1 if the method has no loop. */
-    private final int turns;
-
-    /**
-     * Maps each loop head to the generated code that counts an iteration and then jumps to the loop head. The generated code follows the method's own
-     * code.
-     */
-    private final Map<Label, Label> returns = new LinkedHashMap<>();
-
-    private final Set<Label> passed = new HashSet<>();
+    /** Null if the method has no loop. */
+    private final @Nullable LoopCounters counters;
 
     ProgramMethod(
             MethodVisitor next,
@@ -73,7 +59,7 @@ final class ProgramMethod extends CallRewriter {
             String descriptor,
             int version,
             @Nullable String source,
-            int turns) {
+            @Nullable Loops loops) {
         super(
                 new InitializationChecks(
                         new DynamicCalls(new HeapAccesses(next, context.hierarchy()), context.retainingBootstraps()),
@@ -95,7 +81,7 @@ final class ProgramMethod extends CallRewriter {
                 mv, context, method, source, !context.leanMethods().contains(method + descriptor));
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
-        this.turns = turns;
+        counters = loops == null ? null : new LoopCounters(mv, loops);
     }
 
     @Override
@@ -105,9 +91,8 @@ final class ProgramMethod extends CallRewriter {
             findHooks();
             loading("beginsLoading");
         }
-        if (turns >= 0) {
-            super.visitInsn(Opcodes.ICONST_0);
-            super.visitVarInsn(Opcodes.ISTORE, turns);
+        if (counters != null) {
+            counters.initialize();
         }
         if (method.equals("run()V") && !isStatic && context.hierarchy().mayBeThread(owner)) {
             super.visitMethodInsn(
@@ -220,7 +205,9 @@ final class ProgramMethod extends CallRewriter {
         }
         points.endOfMethod();
         entries.forEach(this::enter);
-        returns.forEach(this::turn);
+        if (counters != null) {
+            counters.emitDetours(this::repeatFrame);
+        }
         super.visitMaxs(stack, locals);
     }
 
@@ -241,16 +228,16 @@ final class ProgramMethod extends CallRewriter {
         releases.beforeLabel(label);
         super.visitLabel(label);
         here.add(label);
-        passed.add(label);
+        if (counters != null) {
+            counters.passes(label);
+        }
     }
 
     @Override
     public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
         List<Object> all = new ArrayList<>(Arrays.asList(locals).subList(0, localCount));
-        if (turns >= 0) {
-            int slots = all.stream().mapToInt(ProgramMethod::slots).sum();
-            all.addAll(Collections.nCopies(turns - slots, Opcodes.TOP));
-            all.add(Opcodes.INTEGER);
+        if (counters != null) {
+            counters.declareIn(all);
         }
         Frame frame = new Frame(all, List.of(Arrays.copyOf(stack, stackCount)));
         frame(frame);
@@ -258,8 +245,11 @@ final class ProgramMethod extends CallRewriter {
         here.clear();
     }
 
-    private static int slots(Object local) {
-        return local.equals(Opcodes.LONG) || local.equals(Opcodes.DOUBLE) ? 2 : 1;
+    private void repeatFrame(Label label) {
+        Frame frame = frames.get(label);
+        if (frame != null) {
+            frame(frame);
+        }
     }
 
     private void frame(Frame frame) {
@@ -270,10 +260,7 @@ final class ProgramMethod extends CallRewriter {
     /** Emits an entry point that rethrows {@code Gone} and passes every other exception to the handler. */
     private void enter(Label handler, Label entry) {
         super.visitLabel(entry);
-        Frame frame = frames.get(handler);
-        if (frame != null) {
-            frame(frame);
-        }
+        repeatFrame(handler);
         super.visitInsn(Opcodes.DUP);
         call(Rules.hook("MachineHooks.caught"), "(Ljava/lang/Throwable;)V");
         super.visitJumpInsn(Opcodes.GOTO, handler);
@@ -283,24 +270,7 @@ final class ProgramMethod extends CallRewriter {
 
     @Override
     public void visitJumpInsn(int opcode, Label label) {
-        boolean turns = this.turns >= 0 && passed.contains(label);
-        super.visitJumpInsn(opcode, turns ? returns.computeIfAbsent(label, any -> new Label()) : label);
-    }
-
-    /** Emits code that counts an iteration and periodically lets time pass, because the loop may be waiting for another thread. */
-    private void turn(Label begin, Label entry) {
-        super.visitLabel(entry);
-        Frame frame = frames.get(begin);
-        if (frame != null) {
-            frame(frame);
-        }
-        super.visitIincInsn(turns, 1);
-        super.visitVarInsn(Opcodes.ILOAD, turns);
-        super.visitLdcInsn(TURNS - 1);
-        super.visitInsn(Opcodes.IAND);
-        super.visitJumpInsn(Opcodes.IFNE, begin);
-        call(Rules.hook("ThreadHooks.turns"), "()V");
-        super.visitJumpInsn(Opcodes.GOTO, begin);
+        super.visitJumpInsn(opcode, counters == null ? label : counters.redirect(label));
     }
 
     // Calls and fields.

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -45,6 +46,9 @@ final class SwitchPoints {
 
     private static final Set<String> CONDITION_WAITS =
             Set.of("await()V", "await(JLjava/util/concurrent/TimeUnit;)Z", "awaitNanos(J)J");
+
+    private static final Pattern QUERIES =
+            Pattern.compile("(get(?!And)|is|has|try|contains|available|compareAnd).*|.*Value|peek|poll|size|sum|lock");
 
     private final MethodVisitor out;
     private final ProgramClass.Context context;
@@ -241,7 +245,11 @@ final class SwitchPoints {
     }
 
     private CodeSite call(String type, String name) {
-        return call(Kind.CALL, type, name);
+        // A collection in a local variable usually belongs to one thread.
+        boolean isShared = type.startsWith("java/util/concurrent/")
+                || SYNCHRONIZED.contains(type)
+                || (MAYBE_CONCURRENT.contains(type) && fieldsOnLine.containsKey("L" + type + ";"));
+        return call(isShared && QUERIES.matcher(name).matches() ? Kind.QUERY : Kind.CALL, type, name);
     }
 
     private CodeSite call(Kind kind, String type, String name) {

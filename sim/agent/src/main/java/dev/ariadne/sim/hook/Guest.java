@@ -182,6 +182,9 @@ public abstract class Guest {
     /** Reports that a loop has run so long that simulated time must pass. */
     public abstract void turns();
 
+    /** Reports iterations of a loop that may be waiting for another thread; see {@link LoopHooks#open}. */
+    public void iterated(int count, long total) {}
+
     public abstract void interrupt();
 
     public abstract boolean isInterrupted();

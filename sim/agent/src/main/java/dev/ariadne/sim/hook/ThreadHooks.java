@@ -325,14 +325,6 @@ public final class ThreadHooks {
         }
     }
 
-    /** Called after many iterations of a loop. */
-    public static void turns() {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.turns();
-        }
-    }
-
     // Interrupts. The guest stores the status, because the JVM's flag would prevent the real thread from parking.
 
     public static boolean isSimulated(Thread thread) {

@@ -1,0 +1,35 @@
+package dev.ariadne.sim.hook;
+
+/** Receives the iteration counts of a program's loops, so that simulated time passes during long loops. */
+public final class LoopHooks {
+    /** The number of iterations that take one millisecond. It must be a power of two. */
+    public static final int ITERATIONS = 1 << 20;
+
+    /** The number of iterations between two reports of an open loop. It must be a smaller power of two. */
+    public static final int OPEN_ITERATIONS = 16;
+
+    private LoopHooks() {}
+
+    /** Is called after every {@link #ITERATIONS} iterations of loops over an index or an iterator. */
+    public static void bounded() {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.turns();
+        }
+    }
+
+    /**
+     * Is called after every {@link #OPEN_ITERATIONS} iterations of other loops, which may be waiting for another thread.
+     *
+     * @param total the iterations since the method was called, as an unsigned number
+     */
+    public static void open(int total) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.iterated(OPEN_ITERATIONS, Integer.toUnsignedLong(total));
+            if (total % ITERATIONS == 0) {
+                guest.turns();
+            }
+        }
+    }
+}
