@@ -109,6 +109,8 @@ final class ClassRules {
             String all = member + "s()[Ljava/lang/reflect/" + member + ";";
             rules.returns("java/lang/Class.get" + all, "ReflectionHooks.sorted");
             rules.returns("java/lang/Class.getDeclared" + all, "ReflectionHooks.sorted");
+            rules.enter(
+                    "java/lang/Class.privateGetDeclared" + all.replace("()", "(Z)"), "LinkOrder.lists" + member + "s");
         }
         for (String member : List.of("Field", "Method")) {
             String all = "[Ljava/lang/reflect/" + member + ";";

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent;
 
+import dev.ariadne.sim.hook.LinkOrder;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoader.Definition;
 import dev.ariadne.sim.hook.ProgramLoaders;
@@ -37,6 +38,7 @@ final class Transformer implements ClassFileTransformer {
     Transformer(Rules rules, Hierarchy hierarchy) {
         this.rules = rules;
         this.hierarchy = hierarchy;
+        LinkOrder.install(new LinkMarkers());
     }
 
     /** Loads every class that rewriting needs, because the JVM does not pass a transformer the classes that are loaded during a transformation. */
@@ -81,7 +83,8 @@ final class Transformer implements ClassFileTransformer {
             byte[] file) {
         ProgramLoader owner = ProgramLoaders.owner(loader);
         if (loader != null && owner != null) {
-            return owner.rewrite(loader, file, redefined == null ? Definition.NEW : Definition.REDEFINED);
+            return LinkOrder.plan(
+                    loader, owner.rewrite(loader, file, redefined == null ? Definition.NEW : Definition.REDEFINED));
         }
         if (type == null || !isShared(loader, type)) {
             return null;

@@ -87,7 +87,8 @@ public final class ProgramLoaders {
         if (loader instanceof ProgramLoader itself) {
             return itself;
         }
-        if (loader.getClass().getName().startsWith("jdk.internal.reflect.")) {
+        if (loader.getClass().getName().startsWith("jdk.internal.reflect.")
+                || loader.getClass().getName().startsWith("dev.ariadne.sim.agent.LinkMarkers")) {
             return null;
         }
         Guest guest = Guest.current();
@@ -152,7 +153,8 @@ public final class ProgramLoaders {
     }
 
     public static boolean isHook(@Nullable String className) {
-        return className != null && className.startsWith(HOOKS);
+        // The verifier compares each marker with Throwable.
+        return className != null && (className.startsWith(HOOKS) || className.equals("java.lang.Throwable"));
     }
 
     /** Called at the start of {@code loadClass(String)}, which is the method that the JVM calls. */
@@ -186,7 +188,9 @@ public final class ProgramLoaders {
     }
 
     public static Class<?> hook(String className) throws ClassNotFoundException {
-        return Class.forName(className, false, null);
+        return className.startsWith(LinkOrder.MARKER)
+                ? LinkOrder.link(className)
+                : Class.forName(className, false, null);
     }
 
     /** Returns the loader of the machine's classes as its system class loader. */
@@ -208,7 +212,7 @@ public final class ProgramLoaders {
         }
         Guest.beginOutside();
         try {
-            return owner.rewrite(loader, file, ProgramLoader.Definition.HIDDEN);
+            return LinkOrder.plan(loader, owner.rewrite(loader, file, ProgramLoader.Definition.HIDDEN));
         } finally {
             Guest.endOutside();
         }
