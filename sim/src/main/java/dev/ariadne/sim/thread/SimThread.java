@@ -819,6 +819,11 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         boolean was = inside;
         inside = true;
         try {
+            if (loaderDepth > 0 && hasExtraPoints) {
+                // The JVM may hold the lock of a class that it is linking, so no other thread may run meanwhile.
+                threads.host.useDisk(calls, () -> {});
+                return;
+            }
             threads.host.useDisk(calls, () -> {
                 isOver[0] = true;
                 wake();
