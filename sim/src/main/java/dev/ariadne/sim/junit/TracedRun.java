@@ -90,7 +90,7 @@ record TracedRun(
             all.add("file system " + sim.diskModel().label());
         }
         sim.plan().knobs().forEach((name, value) -> {
-            if (!name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB)) {
+            if (!name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB) && !name.matches("startup\\d+\\.end")) {
                 all.add(name + "=" + value);
             }
         });

@@ -18,12 +18,6 @@ public final class Services {
     private Services() {}
 
     /** Makes a machine a server for the given program, without starting it. */
-    public static void installServer(Machine machine, String mainClass, List<String> arguments) {
-        machine.install(new Body.Main(mainClass, List.copyOf(arguments)));
-        machine.asServer();
-    }
-
-    /** Makes a machine a server for the given program, without starting it. */
     public static void installServer(Machine machine, JavaProgram program, List<String> arguments) {
         machine.install(program, List.copyOf(arguments));
         machine.asServer();

@@ -17,8 +17,6 @@ import org.objectweb.asm.Opcodes;
  * are extra locals: one for the bounded loops, and one for the open loops if there are any.
  */
 final class LoopCounters {
-    private static final String HOOKS = Rules.HOOKS + "LoopHooks";
-
     private final MethodVisitor out;
     private final Loops loops;
     private final int counters;
@@ -85,9 +83,9 @@ final class LoopCounters {
             out.visitJumpInsn(Opcodes.IFNE, head);
             if (detour.isOpen) {
                 out.visitVarInsn(Opcodes.ILOAD, counter);
-                out.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "open", "(I)V", false);
+                out.visitMethodInsn(Opcodes.INVOKESTATIC, Rules.HOOKS + "LoopHooks", "open", "(I)V", false);
             } else {
-                out.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "bounded", "()V", false);
+                out.visitMethodInsn(Opcodes.INVOKESTATIC, Rules.HOOKS + "ThreadHooks", "turns", "()V", false);
             }
             out.visitJumpInsn(Opcodes.GOTO, head);
         });

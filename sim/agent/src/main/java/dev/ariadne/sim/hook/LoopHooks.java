@@ -10,16 +10,8 @@ public final class LoopHooks {
 
     private LoopHooks() {}
 
-    /** Is called after every {@link #ITERATIONS} iterations of loops over an index or an iterator. */
-    public static void bounded() {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.turns();
-        }
-    }
-
     /**
-     * Is called after every {@link #OPEN_ITERATIONS} iterations of other loops, which may be waiting for another thread.
+     * Is called after every {@link #OPEN_ITERATIONS} iterations of a loop that may be waiting for another thread.
      *
      * @param total the iterations since the method was called, as an unsigned number
      */
