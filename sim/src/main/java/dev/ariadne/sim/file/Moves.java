@@ -6,6 +6,7 @@ import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.CopyOption;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Moves {
     private static final int COPIED_AT_ONCE = 1 << 20;
+    private static final int OWNER_READS = 0400;
+
+    /** Whether the JDK checks that the source of a copy is readable before it deletes the target. */
+    private static final boolean CHECKS_SOURCE_FIRST = Runtime.version().feature() >= 21;
 
     private final SimFiles files;
     private final FileTree tree;
@@ -49,6 +54,11 @@ final class Moves {
         }
         boolean follows = !asked.contains(LinkOption.NOFOLLOW_LINKS);
         Attributes from = tree.attributes(source, follows);
+        if (CHECKS_SOURCE_FIRST
+                && from.kind() != Kind.SYMBOLIC_LINK
+                && (from.stamps().permissions() & OWNER_READS) == 0) {
+            throw new AccessDeniedException(source);
+        }
         if (!makesRoom(from, target, asked)) {
             return;
         }

@@ -29,6 +29,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 /** Tests a machine's files, including their state after a power loss. */
 class SimFilesTest {
@@ -167,6 +169,18 @@ class SimFilesTest {
         assertThatExceptionOfType(OverlappingFileLockException.class).isThrownBy(second::tryLock);
         first.close();
         assertThat(second.tryLock().isValid()).isTrue();
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void copy_of_an_unreadable_file_keeps_the_target() throws IOException {
+        Path target = Path.of("target");
+        provider.copy(Path.of("/proc/version"), target);
+        provider.copy(target, F);
+        provider.setAttribute(F, "posix:permissions", Set.of());
+        assertThatExceptionOfType(AccessDeniedException.class)
+                .isThrownBy(() -> provider.copy(F, target, StandardCopyOption.REPLACE_EXISTING));
+        assertThat(read(target)).contains("Linux");
     }
 
     @Test
