@@ -153,6 +153,11 @@ public final class Sockets extends NetCalls {
     }
 
     @Override
+    public boolean isBlocking(int descriptor) {
+        return find(descriptor).isBlocking;
+    }
+
+    @Override
     public void bind(int socket, InetAddress address, int port) throws IOException {
         thread().beforeSocketCall(CodeSite.Kind.BIND);
         inet(socket).bind(address, port);

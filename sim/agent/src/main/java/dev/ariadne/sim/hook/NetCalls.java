@@ -64,6 +64,8 @@ public abstract class NetCalls {
 
     public abstract void configureBlocking(int descriptor, boolean isBlocking);
 
+    public abstract boolean isBlocking(int descriptor);
+
     public abstract void bind(int socket, InetAddress address, int port) throws IOException;
 
     public abstract void listen(int socket, int backlog) throws IOException;

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.Cleaner;
 import java.lang.reflect.Field;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
@@ -127,6 +128,13 @@ public final class SocketHooks {
         try {
             guest.net().poll(Descriptors.number(socket), NetCalls.OUT, millis);
             return guest.net().finishConnect(Descriptors.number(socket));
+        } catch (ConnectException e) {
+            // On a real network, a blocking connect fails before it gets here.
+            boolean namesCall =
+                    Runtime.version().feature() >= 27 && !guest.net().isBlocking(Descriptors.number(socket));
+            throw namesCall
+                    ? new ConnectException(String.valueOf(e.getMessage()).concat(" (connect failed)"))
+                    : e;
         } finally {
             guest.inside = false;
         }
