@@ -156,7 +156,8 @@ final class Rollouts {
                 List.copyOf((isBack ? progress.upgraded : progress.waiting).entrySet());
         Map.Entry<Integer, Deployment> next = candidates.get(draws.nextInt(candidates.size()));
         long down = draws.nextLong(DOWN_MAX_NANOS >>> draws.nextInt(8));
-        long gapMax = windowNanos / (2L * servers.size() * all.size()) >>> (draws.nextBoolean() ? 0 : draws.nextInt(6));
+        long gapMax =
+                (windowNanos / (2L * servers.size() * all.size())) >>> (draws.nextBoolean() ? 0 : draws.nextInt(6));
         String name = next.getValue().name().replaceAll("[^\\w.-]", "_");
         return new Fault.Deploy(
                 progress.number, next.getKey(), name, isBack, down, isOverdue ? 0 : draws.nextLong(gapMax + 1));
