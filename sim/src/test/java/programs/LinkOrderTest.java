@@ -21,6 +21,7 @@ class LinkOrderTest {
 
     /** Prints each request for a class of the plugin. */
     public static final class Loader extends ClassLoader {
+        @SuppressWarnings("ReturnValueIgnored") // the test observes the requests that reflection causes
         public static void main(String[] arguments) throws Exception {
             Loader loader = new Loader();
             MethodHandles.Lookup lookup = (MethodHandles.Lookup)

@@ -45,6 +45,7 @@ public final class Loom {
     }
 
     /** A scope that cancels its subtasks when one of them fails. */
+    @SuppressWarnings("try") // close() calls the JDK by reflection, so it can throw any exception
     static final class Scope implements AutoCloseable {
         private static final boolean IS_CLASS = Runtime.version().feature() < 25;
 

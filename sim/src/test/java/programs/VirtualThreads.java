@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.management.ObjectName;
 
 /** Prints the behaviour that is specific to virtual threads. */
+@SuppressWarnings("try") // the cases close resources early, and interrupt threads, on purpose
 public final class VirtualThreads {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

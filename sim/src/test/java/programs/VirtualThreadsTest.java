@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300) // real seconds: a thread that is blocked by the JVM but not by the simulation waits forever
 class VirtualThreadsTest {
     /** Small programs, selected by the first argument. */
+    @SuppressWarnings("try") // see Loom.Scope
     public static final class Program {
         private Program() {}
 
