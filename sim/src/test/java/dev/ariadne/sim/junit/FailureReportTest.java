@@ -49,7 +49,7 @@ class FailureReportTest {
     @Test
     void batch_stops_early_with_the_same_report_for_any_number_of_threads() {
         List<String> alone = messages("fails_often", Map.of("sim.threads", "1"));
-        assertThat(RUNS).as("33 seeds and one traced replay").hasValue(34);
+        assertThat(RUNS).as("33 seeds, one repetition and one traced replay").hasValue(35);
         assertThat(alone).singleElement().asString().contains("11 of 33 failed: 3, 6, ", "467 not run");
         assertThat(messages("fails_often", Map.of("sim.threads", "7"))).isEqualTo(alone);
         assertThat(messages("fails_often", Map.of("sim.keepGoing", "")).get(0)).contains("166 of 500 failed");
