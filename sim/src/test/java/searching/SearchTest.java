@@ -110,7 +110,7 @@ class SearchTest {
         assertThat(machines.failures("renames_atomically")).isEmpty();
         String summary = machines.summary("renames_atomically");
         long crashes = Long.parseLong(find("(\\d+) crash-in-call", summary));
-        assertThat(summary).contains(crashes + 1 + " runs passed");
+        assertThat(summary).contains(crashes + 1 + " runs passed").doesNotContain("warning");
         assertThat(crashes).isGreaterThanOrEqualTo(4 * Long.parseLong(find("every disk call: (\\d+) calls", summary)));
     }
 

@@ -3,6 +3,7 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.SeedFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +31,22 @@ final class FirstRun {
             return List.of(subject + " exceeded hangSeconds, but a later run did not.");
         }
         RunResult again = runner.run(first.seed(), first.given());
+        boolean isOtherPlan = !Objects.equals(first.given(), later.given()); // a strategy may replace the seed's faults
+        if (isOtherPlan && first.isSameRun(again)) {
+            return List.of();
+        }
+        RunResult repetition = isOtherPlan ? again : later;
         List<String> details = new ArrayList<>();
-        if (again.isSameRun(later)) {
+        if (again.isSameRun(repetition)) {
             long guess = first.fingerprint().firstRecordOfDifference(again.fingerprint());
             details.addAll(new Nondeterminism(runner, again).differenceFrom(first.trace(), guess));
             details.add(CAUSE);
         } else {
             details.add("The later runs also differ from each other. -Dsim.repeat=" + first.seed() + " shows where.");
         }
-        String hashes = first.trace().hashText() + " and " + later.trace().hashText();
+        String hashes = first.trace().hashText() + " and " + repetition.trace().hashText();
         SeedFailure failure = first.failure();
-        if (failure != null && later.failure() == null) {
+        if (failure != null && repetition.failure() == null) {
             details.add(0, "The test is not deterministic: only the first run of seed " + first.seed() + " failed.");
             throw new FailureReport(failure)
                     .section(details)
