@@ -36,7 +36,7 @@ final class Catalog {
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
-    /** @param tools the class path of {@link Launcher}, JUnit 4 and TestNG */
+    /** @param tools the class path of {@link Launcher}, JUnit and TestNG */
     Catalog(Path openJdk, Path classes, List<String> tools) {
         this.tests = openJdk.resolve("test/jdk/java");
         this.library = openJdk.resolve("test/lib");
@@ -99,14 +99,14 @@ final class Catalog {
                 .forEach(sources::add);
         List<String> classPath = new ArrayList<>(List.of(commonClasses().toString()));
         classPath.addAll(tools);
-        if (!compile(List.copyOf(sources), sourcePath, classPath, output)) {
+        if (!compile(List.copyOf(sources), sourcePath, classPath, source.usesPreviewFeatures(), output)) {
             return Optional.empty();
         }
         // A machine can read the files on its class path, so the test finds its data in test.src.
         classPath.addAll(0, List.of(output.toString(), directory.toString()));
         return Optional.of(new TestCase(
                 id(source.file()),
-                action.get(0).split("/")[0],
+                source.kind(),
                 action.get(main),
                 List.copyOf(action.subList(main + 1, action.size())),
                 properties,
@@ -153,25 +153,31 @@ final class Catalog {
     }
 
     private void mustCompile(List<Path> sources, List<Path> sourcePath, Path output) throws IOException {
-        if (!compile(sources, sourcePath, tools, output)) {
+        if (!compile(sources, sourcePath, tools, false, output)) {
             throw new IOException("Compilation failed; see " + output.resolve("javac.log"));
         }
     }
 
-    private boolean compile(List<Path> sources, List<Path> sourcePath, List<String> classPath, Path output)
+    private boolean compile(
+            List<Path> sources, List<Path> sourcePath, List<String> classPath, boolean usesPreview, Path output)
             throws IOException {
         Path log = output.resolve("javac.log");
         if (!Files.exists(log)) {
             Files.createDirectories(output);
-            List<String> options = List.of(
+            List<String> options = new ArrayList<>(List.of(
                     "-nowarn",
                     "-proc:none",
+                    "--add-exports=java.base/jdk.internal.util=ALL-UNNAMED", // for a constant that the TCK uses
                     "-d",
                     output.toString(),
                     "-cp",
                     String.join(File.pathSeparator, classPath),
                     "-sourcepath",
-                    sourcePath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+                    sourcePath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+            if (usesPreview) {
+                options.addAll(List.of(
+                        "--enable-preview", "--source", "" + Runtime.version().feature()));
+            }
             StringWriter messages = new StringWriter();
             boolean compiled = compiler.getTask(
                             messages, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))

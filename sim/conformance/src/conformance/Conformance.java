@@ -87,7 +87,8 @@ public final class Conformance {
     /** Compiles a suite, runs it on the real JDK, and queues the selected tests that pass there. */
     private void prepare(Suite suite) throws Exception {
         List<String> tools = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
-        Catalog catalog = new Catalog(scratch.resolve("openjdk"), cache.resolve("classes"), tools);
+        Catalog catalog =
+                new Catalog(scratch.resolve("openjdk-" + Runtime.version().feature()), cache.resolve("classes"), tools);
         List<TestCase> all;
         List<TestCase> tests;
         Map<String, String> real;
@@ -98,15 +99,17 @@ public final class Conformance {
             all = catalog.tests(suite);
             tests = all.stream()
                     .filter(test -> options.selects(suite, test.id()))
+                    .map(test -> options.isVirtual() ? test.onVirtualThread() : test)
                     .toList();
-            real = new RealRuns(cache.resolve("real"), suite).verdicts(tests);
+            real = new RealRuns(cache.resolve(options.isVirtual() ? "real-virtual" : "real"), suite).verdicts(tests);
             Files.write(
                     cache.resolve(suite + ".left-out.txt"),
                     catalog.leftOut().entrySet().stream()
                             .map(entry -> entry.getKey() + " " + entry.getValue())
                             .toList());
         }
-        known.put(suite, new KnownDifferences(Path.of(System.getProperty("conformance.known"), suite + ".txt")));
+        Path list = Path.of(System.getProperty("conformance.known"), suite + ".txt");
+        known.put(suite, new KnownDifferences(list, options.configuration()));
         for (String id : known.get(suite).ids()) {
             if (all.stream().noneMatch(test -> test.id().equals(id))) {
                 error("STALE " + id + ": is listed as a known difference, but is not a test of " + suite);

@@ -18,7 +18,8 @@ import java.util.concurrent.TimeoutException;
 
 /** A child JVM that prints verdicts. Its limits are in CPU time, so that a busy computer does not change the results. */
 final class Jvm implements AutoCloseable {
-    private static final Duration IDLE_CPU = Duration.ofMillis(300);
+    /** A JVM is idle if it uses a processor for less than this fraction of the time. Flight Recorder alone needs about a sixtieth. */
+    private static final int IDLE_DIVISOR = 30;
 
     private final Process process;
 
@@ -29,6 +30,7 @@ final class Jvm implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-ea",
+                "--enable-preview",
                 "-Xmx1g",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ReservedCodeCacheSize=240m",
@@ -83,7 +85,7 @@ final class Jvm implements AutoCloseable {
             if (now.minus(start).compareTo(cpuLimit) > 0) {
                 throw new TimeoutException("still running after " + cpuLimit.toSeconds() + " s of CPU time");
             }
-            if (now.minus(lastActive).compareTo(IDLE_CPU) > 0) {
+            if (now.minus(lastActive).compareTo(idleLimit.dividedBy(IDLE_DIVISOR)) > 0) {
                 lastActive = now;
                 idleSeconds = 0;
             }

@@ -3,22 +3,31 @@ package conformance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The committed list of a suite's tests that pass only on the real JDK. Each line has a test ID, white space and the reason. */
+/**
+ * The committed list of a suite's tests that pass only on the real JDK. Each line has a test ID, the {@linkplain Options#configuration
+ * configurations} in which the test differs, and the reason.
+ */
 final class KnownDifferences {
+    private static final List<String> CONFIGURATIONS = List.of("17", "25", "25-virtual");
+
     private final Map<String, String> reasons = new TreeMap<>();
 
-    KnownDifferences(Path file) throws IOException {
+    KnownDifferences(Path file, String configuration) throws IOException {
         for (String line : Files.readAllLines(file)) {
             if (!line.isBlank() && !line.startsWith("#")) {
-                String[] fields = line.strip().split("\\s+", 2);
-                if (fields.length < 2) {
-                    throw new IllegalArgumentException(file + ": " + fields[0] + " must have a reason");
+                String[] fields = line.strip().split("\\s+", 3);
+                if (fields.length < 3 || !CONFIGURATIONS.containsAll(List.of(fields[1].split(",")))) {
+                    throw new IllegalArgumentException(file + ": " + fields[0] + " must be followed by one or more of "
+                            + String.join(",", CONFIGURATIONS) + " and by a reason");
                 }
-                reasons.put(fields[0], fields[1]);
+                if (List.of(fields[1].split(",")).contains(configuration)) {
+                    reasons.put(fields[0], fields[2]);
+                }
             }
         }
     }

@@ -6,10 +6,18 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import junit.framework.Test;
 import junit.framework.TestSuite;
+import org.junit.jupiter.engine.JupiterTestEngine;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.notification.Failure;
 import org.testng.ITestResult;
@@ -23,6 +31,9 @@ import org.testng.TestNG;
 public final class Launcher {
     static final String VERDICT = "conformance verdict: ";
     static final String PASSED = "passed";
+
+    /** The system property that is set if the test runs on a virtual thread. OpenJDK's tests read it too. */
+    static final String THREAD_FACTORY = "test.thread.factory";
 
     private interface Body {
         void run() throws Throwable;
@@ -38,6 +49,7 @@ public final class Launcher {
             case "main" -> report(out, () -> main(Class.forName(className), rest));
             case "testng" -> report(out, () -> TestNg.run(Class.forName(className)));
             case "junit" -> report(out, () -> junit(Class.forName(className)));
+            case "jupiter" -> report(out, () -> Jupiter.run(Class.forName(className)));
             case "tck" -> {
                 Map<String, junit.framework.TestCase> methods = methods(Class.forName(className));
                 for (String method : rest) {
@@ -49,8 +61,8 @@ public final class Launcher {
         Runtime.getRuntime().halt(0);
     }
 
-    /** Runs the body in a thread group of its own. As under jtreg, an uncaught exception in any thread of the group fails the test. */
-    private static void report(PrintStream out, Body body) throws InterruptedException {
+    /** Runs the body in a new thread. As under jtreg, an uncaught exception in any thread of the test fails it. */
+    private static void report(PrintStream out, Body body) throws Exception {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         ThreadGroup group = new ThreadGroup("test") {
             @Override
@@ -60,16 +72,21 @@ public final class Launcher {
                 }
             }
         };
-        Thread thread = new Thread(
-                group,
-                () -> {
-                    try {
-                        body.run();
-                    } catch (Throwable e) {
-                        failure.compareAndSet(null, e instanceof InvocationTargetException ? e.getCause() : e);
-                    }
-                },
-                "MainThread");
+        Runnable task = () -> {
+            try {
+                body.run();
+            } catch (Throwable e) {
+                failure.compareAndSet(null, e instanceof InvocationTargetException ? e.getCause() : e);
+            }
+        };
+        Thread thread;
+        if (System.getProperty(THREAD_FACTORY) == null) {
+            thread = new Thread(group, task, "MainThread");
+        } else {
+            thread = virtualThread(task);
+            thread.setName("MainThread");
+            Thread.setDefaultUncaughtExceptionHandler(group); // a virtual thread cannot join the group
+        }
         thread.start();
         thread.join();
         Throwable thrown = failure.get();
@@ -79,6 +96,14 @@ public final class Launcher {
         out.println();
         out.println(VERDICT.concat(thrown == null ? PASSED : thrown.toString().replaceAll("\\s+", " ")));
         out.flush();
+    }
+
+    /** Uses reflection, because this class also runs on JDK 17. */
+    private static Thread virtualThread(Runnable task) throws ReflectiveOperationException {
+        Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+        return (Thread) Class.forName("java.lang.Thread$Builder")
+                .getMethod("unstarted", Runnable.class)
+                .invoke(builder, task);
     }
 
     private static void main(Class<?> type, String[] arguments) throws ReflectiveOperationException {
@@ -109,6 +134,38 @@ public final class Launcher {
             String name = method.getName();
             for (int number = 2; methods.putIfAbsent(name, method) != null; number++) {
                 name = method.getName() + "." + number;
+            }
+        }
+    }
+
+    /** A class of its own, so that other kinds of tests do not load JUnit 5. */
+    private static final class Jupiter {
+        static void run(Class<?> type) {
+            SummaryGeneratingListener results = new SummaryGeneratingListener();
+            LauncherConfig config = LauncherConfig.builder()
+                    .enableTestEngineAutoRegistration(false)
+                    .enableTestExecutionListenerAutoRegistration(false)
+                    .addTestEngines(new JupiterTestEngine())
+                    .build();
+            LauncherFactory.create(config)
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClass(type))
+                                    .build(),
+                            results);
+            List<TestExecutionSummary.Failure> failures = results.getSummary().getFailures();
+            if (!failures.isEmpty()) {
+                StringBuilder message = new StringBuilder();
+                for (TestExecutionSummary.Failure failure : failures) {
+                    message.append(failure.getTestIdentifier().getLegacyReportingName())
+                            .append(": ")
+                            .append(failure.getException())
+                            .append("; ");
+                }
+                throw new AssertionError(message.toString(), failures.get(0).getException());
+            }
+            if (results.getSummary().getTestsSucceededCount() == 0) {
+                throw new AssertionError("JUnit skipped all methods");
             }
         }
     }

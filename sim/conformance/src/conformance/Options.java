@@ -13,6 +13,7 @@ record Options(
         boolean writesTraces,
         boolean runsSlowTests,
         boolean realOnly,
+        boolean isVirtual,
         List<String> jvmOptions,
         String workerClassPath) {
 
@@ -30,11 +31,14 @@ record Options(
                 jvmOptions.add(argument.substring(2));
             } else if (!argument.startsWith("-")) {
                 selectors.add(argument);
-            } else if (!List.of("--trace", "--slow", "--real").contains(argument)) {
+            } else if (!List.of("--trace", "--slow", "--real", "--virtual").contains(argument)) {
                 throw new IllegalArgumentException("Invalid option " + argument + "; see --help");
             }
         }
         List<String> flags = List.of(arguments);
+        if (flags.contains("--virtual") && Runtime.version().feature() < 21) {
+            throw new IllegalArgumentException("--virtual needs virtual threads. Set JAVA_HOME to JDK 25.");
+        }
         return new Options(
                 selectors,
                 jobs,
@@ -42,8 +46,14 @@ record Options(
                 flags.contains("--trace"),
                 flags.contains("--slow"),
                 flags.contains("--real"),
+                flags.contains("--virtual"),
                 jvmOptions,
                 System.getProperty("conformance.worker"));
+    }
+
+    /** Returns the name of the JDK release and the mode in the lists of known differences, such as "25-virtual". */
+    String configuration() {
+        return Runtime.version().feature() + (isVirtual ? "-virtual" : "");
     }
 
     /** Returns whether the selectors name the suite, one of its directories or one of its tests. */

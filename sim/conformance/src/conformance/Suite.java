@@ -15,7 +15,7 @@ enum Suite {
             + "|pathNames|readBytes|etc)"),
     NET("net/(\\w*Socket|\\w*SocketImpl|SocketInputStream|SocketOption|DatagramPacket|\\w*Address|NetworkInterface"
             + "|BindException|PortUnreachableException|IPSupport|ipv6tests)"),
-    THREADS("lang/Thread|lang/ref|util/Timer"),
+    THREADS("lang/Thread|lang/ScopedValue|lang/ref|util/Timer"),
     MANAGEMENT("lang/management");
 
     private final String directories;

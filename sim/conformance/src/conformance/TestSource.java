@@ -61,7 +61,9 @@ final class TestSource {
                 || String.join(" ", tags("modules")).contains("/")
                 || header.contains("--add-opens")) {
             return Optional.of("uses JDK internals");
-        } else if (name().matches(".*(Loops|Stress).*") || words("key").contains("stress")) {
+        } else if (name().matches(".*(Loops|Stress).*")
+                || file.getParent().endsWith("stress")
+                || words("key").contains("stress")) {
             return Optional.of("is a load test");
         } else if (action().isEmpty() || header.contains("os.maxMemory")) {
             return Optional.of("needs a heap size, native code, a security policy or a boot class path");
@@ -87,6 +89,16 @@ final class TestSource {
                 .findFirst()
                 .map(action -> List.of(action.split("\\s+")))
                 .orElse(List.of());
+    }
+
+    /** Returns the kind of {@link TestCase}. For jtreg, "junit" means both JUnit 4 and JUnit 5. */
+    String kind() {
+        String kind = action().get(0).split("/")[0];
+        return kind.equals("junit") && code.contains("org.junit.jupiter") ? "jupiter" : kind;
+    }
+
+    boolean usesPreviewFeatures() {
+        return header.contains("@enablePreview") || header.contains("--enable-preview");
     }
 
     /** Returns the words of all tags with the given name. */
